@@ -201,3 +201,11 @@ test('when a machine leaves, only what lists the machines is done again', () => 
   const [both, one] = [testPlan(ALL, WORKER), testPlan(ALL)];
   assert.deepEqual(told(leaving(cluster(BOOK, both, one), both)()), ['list workstation']);
 });
+
+test('a machine that joins a cluster after its drills is not made to fail', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, ['control', 'node'])];
+  const events = new Set(manifest.steps.flatMap(({ id, kind }) => (kind === 'event' ? [id] : [])));
+  const cells = joining(cluster(manifest, three, four), ['n4'])();
+  assert.deepEqual(told(cells.filter(({ step }) => events.has(step))), ['os-reboot n4']);
+});

@@ -60,7 +60,7 @@ export function joining(
         // What was begun for the new machine and failed is no longer stale, but still left.
         return changed(ref) || (wasDone(ref) && UNFINISHED.has(cells.cell(ref)?.status ?? ''));
       }
-      if (cells.cell(ref)?.status === 'done' || needsPerson(step)) return false;
+      if (cells.cell(ref)?.status === 'done' || isDrill(step)) return false;
       const others = (id: string) => core.book.subjects(id).filter(subject => !names.includes(subject));
       const doneForOthers = (id: string) => others(id).some(subject => wasDone({ step: id, subject }));
       if (doneForOthers(step.id)) return true;
@@ -106,7 +106,8 @@ function staleSince(core: Pick<Core, 'book' | 'cells' | 'cellsUnder'>, plan: Pla
 const asksForAll = ({ kind, variables }: Step): boolean =>
   kind === 'gate' && variables.some(name => name.endsWith('_MACHINES'));
 
-/** A drill for which somebody pulls a plug. An installation by hand is over when the machine answers. */
-const needsPerson = ({ kind, handsMs }: Step): boolean => kind === 'event' && handsMs !== undefined;
+/** An event for which somebody pulls a plug, or which the cluster survives only if the machines take turns. */
+const isDrill = ({ kind, handsMs, inTurn }: Step): boolean =>
+  kind === 'event' && (handsMs !== undefined || inTurn === true);
 
 const keyOf = ({ step, subject }: CellRef): string => `${step} ${subject}`;

@@ -60,7 +60,7 @@ export function joining(
         // What was begun for the new machine and failed is no longer stale, but still left.
         return changed(ref) || (wasDone(ref) && UNFINISHED.has(cells.cell(ref)?.status ?? ''));
       }
-      if (cells.cell(ref)?.status === 'done' || isDrill(step)) return false;
+      if (cells.cell(ref)?.status === 'done' || isDrill(step, steps)) return false;
       const others = (id: string) => core.book.subjects(id).filter(subject => !names.includes(subject));
       const doneForOthers = (id: string) => others(id).some(subject => wasDone({ step: id, subject }));
       if (doneForOthers(step.id)) return true;
@@ -106,8 +106,9 @@ function staleSince(core: Pick<Core, 'book' | 'cells' | 'cellsUnder'>, plan: Pla
 const asksForAll = ({ kind, variables }: Step): boolean =>
   kind === 'gate' && variables.some(name => name.endsWith('_MACHINES'));
 
-/** An event for which somebody pulls a plug, or which the cluster survives only if the machines take turns. */
-const isDrill = ({ kind, handsMs, inTurn }: Step): boolean =>
-  kind === 'event' && (handsMs !== undefined || inTurn === true);
+/** An event on a page where somebody pulls the plugs of machines. An installation by hand is no event. */
+const isDrill = ({ kind, page }: Step, steps: Step[]): boolean =>
+  kind === 'event' &&
+  steps.some(other => other.page === page && other.kind === 'event' && other.handsMs !== undefined);
 
 const keyOf = ({ step, subject }: CellRef): string => `${step} ${subject}`;

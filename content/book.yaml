@@ -130,6 +130,9 @@ parts:
           - slug: storage-database
             title: A database
             ends: The registry keeps its images on Ceph.
+          - slug: storage-rights
+            title: Who may change the images
+            ends: The key of a node can’t change an image.
       - slug: proof
         title: Proof
         ends: Everything works again after a power failure.

@@ -164,6 +164,12 @@ export const MACHINE_VARIABLES: MachineVariable[] = [
     "the URL of etcd for the machine's API server: the member on the same machine, or all members if it has none",
     ({ address, roles }, plan) => etcdUrls(roles.includes('etcd') ? [address] : addressesOf(plan, 'etcd')),
   ),
+  machine(
+    'KFS_CEPH_USER',
+    'the user of Ceph that mounts the shared file system: `shared` with a control plane, otherwise `node`',
+    ({ name, roles }, plan) =>
+      roles.includes('control') || subjectsOf(plan, 'first').includes(name) ? 'shared' : 'node',
+  ),
 ];
 
 export const WORKSTATION_VARIABLES: WorkstationVariable[] = [

@@ -159,6 +159,12 @@ parts:
           - slug: scale-out-pods
             title: Pods everywhere
             ends: Pods of a failed machine start again elsewhere within a minute.
+          - slug: scale-out-volumes
+            title: Volumes that follow
+            ends: A pod has moved to another machine with its block device.
+          - slug: scale-out-ledger
+            title: Keep count
+            ends: A program on each machine records pauses and lost writes.
           - slug: scale-out-drills
             title: Switch one off
             ends: Each machine has failed once, and no data was lost.

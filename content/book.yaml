@@ -158,7 +158,7 @@ parts:
             ends: Ceph has three copies of your data.
           - slug: scale-out-pods
             title: Pods everywhere
-            ends: Pods of a failed machine start again elsewhere within a minute.
+            ends: Pods of a failed machine soon start again elsewhere.
           - slug: scale-out-volumes
             title: Volumes that follow
             ends: A pod has moved to another machine with its block device.

@@ -1,11 +1,10 @@
 /** A machine joins a lab that is up, and is then cut off from it in ways that are not a power cut. */
 import assert from 'node:assert/strict';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { after, before, describe, test } from 'node:test';
-import { ensureTestImage } from './image/test-image.ts';
-import { Lab } from './lab.ts';
+import { describe, test } from 'node:test';
+import type { Lab } from './lab.ts';
+import { withOneMachine } from './testing/one-machine.ts';
 import { noLab, planOf, sshTo, switchOn } from './testing/support.ts';
 
 describe('a lab that grows', { skip: noLab, timeout: 1_200_000 }, () => {
@@ -20,16 +19,8 @@ describe('a lab that grows', { skip: noLab, timeout: 1_200_000 }, () => {
     );
   const booted = () => ssh('n1', 'cat /proc/sys/kernel/random/boot_id');
 
-  before(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'kfs-joining-'));
-    image = await ensureTestImage();
-    lab = new Lab(join(folder, 'lab'));
-    await lab.up({ plan: await planOf(folder, 1), settings: { image, memory: 512, disk: 2, data: 1 } });
-    await switchOn(lab, 'n1');
-  });
-  after(async () => {
-    await lab?.down({ erase: true });
-    await rm(folder, { recursive: true, force: true });
+  withOneMachine('joining', made => {
+    ({ folder, lab, image } = made);
   });
 
   test('a machine that the plan has now joins, and the others go on', async () => {

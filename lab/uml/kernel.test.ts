@@ -1,13 +1,12 @@
 /** What the patches promise, tried by small programs on a machine. */
 import assert from 'node:assert/strict';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { after, before, describe, test } from 'node:test';
+import { describe, test } from 'node:test';
 import { ensureBuilder } from '../../software/builder/builder.ts';
-import { ensureTestImage } from '../image/test-image.ts';
-import { Lab } from '../lab.ts';
-import { noLab, planOf, sshTo, switchOn } from '../testing/support.ts';
+import type { Lab } from '../lab.ts';
+import { withOneMachine } from '../testing/one-machine.ts';
+import { noLab, sshTo } from '../testing/support.ts';
 
 describe("the lab's kernel", { skip: noLab, timeout: 3_600_000 }, () => {
   let folder: string;
@@ -26,17 +25,8 @@ describe("the lab's kernel", { skip: noLab, timeout: 3_600_000 }, () => {
     return sshTo(lab, image, 'n1', `echo ${program} | base64 -d >${name}; chmod +x ${name}; ./${name}`);
   }
 
-  before(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'kfs-kernel-test-'));
-    image = await ensureTestImage();
-    lab = new Lab(join(folder, 'lab'));
-    await lab.up({ plan: await planOf(folder, 1), settings: { image, memory: 512, disk: 2, data: 1 } });
-    await switchOn(lab, 'n1');
-  });
-
-  after(async () => {
-    await lab?.down({ erase: true });
-    await rm(folder, { recursive: true, force: true });
+  withOneMachine('kernel-test', made => {
+    ({ folder, lab, image } = made);
   });
 
   test('memory that one thread gives back is gone, although another thread runs meanwhile', async () => {

@@ -30,7 +30,7 @@ export const servicePacket = sequence({
     {
       at: 'the kernel',
       label: 'choose a pod',
-      text: "The Service's chain chooses one of the pods at random and sets the new destination (`dnat to`).",
+      text: "The Service's chain chooses one of the pods at random and sets the new destination (`dnat`).",
     },
     {
       from: 'the kernel',

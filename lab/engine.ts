@@ -8,7 +8,7 @@ import type { Report } from '../software/builder/cache.ts';
 import { kvmWorks } from './kvm.ts';
 import { type Emulator, ovmfFile } from './machine/qemu.ts';
 import type { UmlKernel } from './machine/uml.ts';
-import type { Firmware, LabSettings } from './spec.ts';
+import { type Backend, type Firmware, type LabMachine, pcsAmong } from './spec.ts';
 import { ensureKernel } from './uml/kernel.ts';
 
 export interface Engine {
@@ -16,9 +16,17 @@ export interface Engine {
   emulator?: Emulator;
 }
 
-export async function engineOf(settings: LabSettings, report: Report, signal?: AbortSignal): Promise<Engine> {
-  if (settings.backend === 'uml') return { kernel: await ensureKernel(report, signal) };
-  return { emulator: await ensureEmulator(report, signal) };
+export async function engineOf(
+  backend: Backend,
+  machines: LabMachine[],
+  report: Report,
+  signal?: AbortSignal,
+): Promise<Engine> {
+  const engine: Engine = {};
+  if (backend === 'uml') engine.kernel = await ensureKernel(report, signal);
+  if (backend === 'qemu' || pcsAmong(machines, backend).length > 0)
+    engine.emulator = await ensureEmulator(report, signal);
+  return engine;
 }
 
 /**

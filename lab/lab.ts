@@ -20,7 +20,15 @@ import { type LabPaths, labPaths, machinePaths } from './paths.ts';
 import { requireHost } from './probe.ts';
 import { forgetRestore, restore, restoreKept } from './restore.ts';
 import { removeSaveDrafts, save } from './saves.ts';
-import { checkPlan, type LabMachine, type LabPlan, type LabSettings, settled } from './spec.ts';
+import {
+  backendOf,
+  checkPlan,
+  type LabMachine,
+  type LabPlan,
+  type LabSettings,
+  pcsAmong,
+  settled,
+} from './spec.ts';
 import { writeSsh } from './ssh.ts';
 
 export type { Report } from '../software/builder/cache.ts';
@@ -77,7 +85,7 @@ export class Lab {
       if (running.up) this.refuseWhileOn(running, 'the plan or the settings changed');
       await ensurePrograms(report);
       await requireHost();
-      const engine = await engineOf(settings, report, options.signal);
+      const engine = await engineOf(settings.backend, plan.machines, report, options.signal);
       await stopKeeper(this.paths);
       await this.makeMachines(spec, engine);
       report({ phase: 'network', done: 0, total: 1, text: 'starting the network' });
@@ -92,16 +100,17 @@ export class Lab {
   }
 
   /**
-   * Machines that the plan has at its end, and the lab that is up has not. Undefined if more differs than these, and
-   * whether the router gives addresses.
+   * Machines that the plan has at its end, and the lab that is up has not. Undefined if more differs than these,
+   * whether the router gives addresses, and the firmware for the first PC.
    */
   private async joining(spec: Spec): Promise<LabMachine[] | undefined> {
     const before = await this.spec();
     const count = before.plan.machines.length;
+    const hasPc = pcsAmong(before.plan.machines, before.settings.backend).length > 0;
     const fixed = ({ plan, settings }: Spec) => {
       const network = { ...plan.network, withoutLeases: undefined };
       return JSON.stringify({
-        settings,
+        settings: hasPc ? settings : { ...settings, firmware: undefined },
         plan: { ...plan, network, machines: plan.machines.slice(0, count) },
       });
     };
@@ -110,10 +119,11 @@ export class Lab {
 
   /** The machines that are there go on meanwhile. */
   private async add(spec: Spec, joining: LabMachine[], { report, signal }: UpOptions): Promise<LabStatus> {
-    const engine = await engineOf(spec.settings, report ?? (() => {}), signal);
+    const engine = await engineOf(spec.settings.backend, spec.plan.machines, report ?? (() => {}), signal);
     await this.makeMachines(spec, engine);
     const { withoutLeases } = spec.plan.network;
-    const status = await ask(this.paths.socket, { type: 'add', machines: joining, withoutLeases });
+    const pc = { emulator: engine.emulator, firmware: spec.settings.firmware };
+    const status = await ask(this.paths.socket, { type: 'add', machines: joining, withoutLeases, pc });
     await writeSsh(this.paths, spec.plan.machines);
     await this.remember(spec);
     return status!;
@@ -342,7 +352,8 @@ export class Lab {
     for (const machine of plan.machines) {
       const files = machinePaths(this.paths, machine.name);
       await ensureDisks(machine, files, settings, from);
-      if (engine.emulator) await ensureFirmware(engine.emulator, settings.firmware, files.firmware);
+      if (backendOf(machine, settings.backend) === 'qemu')
+        await ensureFirmware(engine.emulator!, settings.firmware, files.firmware);
     }
   }
 }

@@ -3,7 +3,16 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checkPlan, DEFAULTS, deviceName, type LabPlan, proposePlan, readPlan, settled } from './spec.ts';
+import {
+  backendOf,
+  checkPlan,
+  DEFAULTS,
+  deviceName,
+  type LabPlan,
+  proposePlan,
+  readPlan,
+  settled,
+} from './spec.ts';
 
 async function read(text: string): Promise<LabPlan> {
   const folder = await mkdtemp(join(tmpdir(), 'kfs-spec-'));
@@ -74,6 +83,18 @@ test("a disk of QEMU's may be named by its serial number, of which each has its 
   }
   plan.machines[0]!.disk = '/dev/disk/by-serial/DISK1-n1';
   assert.throws(() => checkPlan(plan, 'qemu'), { message: /the name is \/dev\/vda/ });
+});
+
+test('a further machine with the disks of a PC is a PC, and all its disks must be', async () => {
+  const plan = await read(proposePlan(3, 'uml', 'lab/ssh_config'));
+  plan.machines[1]!.disk = '/dev/vda';
+  assert.throws(() => checkPlan(plan, 'uml'), { message: /disk of n2 is \/dev\/ubdb.* is \/dev\/vdb/ });
+  plan.machines[1]!.data = ['/dev/vdb'];
+  checkPlan(plan, 'uml');
+  assert.deepEqual(
+    plan.machines.map(machine => backendOf(machine, 'uml')),
+    ['uml', 'qemu', 'uml'],
+  );
 });
 
 test('two machines with one MAC or address would get one lease, and are refused', async () => {

@@ -81,6 +81,13 @@ const diskNames = (machine: string, backend: Backend, index: number): string[] =
   return [deviceName(backend, index), ...(backend === 'qemu' ? stay : [])];
 };
 
+/** A PC can join fast machines: the name of its system disk tells it from them. */
+export const backendOf = ({ name, disk }: LabMachine, usual: Backend): Backend =>
+  diskNames(name, 'qemu', 0).includes(disk) ? 'qemu' : usual;
+
+export const pcsAmong = (machines: LabMachine[], usual: Backend): LabMachine[] =>
+  machines.filter(machine => backendOf(machine, usual) === 'qemu');
+
 /** Reads a `cluster.yaml`. Only what the lab needs is looked at; `kfs plan` is the judge of the rest. */
 export async function readPlan(file: string): Promise<LabPlan> {
   const text = await readFile(file, 'utf8');
@@ -139,7 +146,8 @@ const normalMac = (text: string): string =>
 export function checkPlan(plan: LabPlan, backend: Backend): void {
   if (plan.machines.length === 0) throw unfit('the plan has no machines', 'kfs plan init');
   refuseDoubles(plan);
-  for (const machine of plan.machines) refuseForeignDisks(machine, backend);
+  for (const [index, machine] of plan.machines.entries())
+    refuseForeignDisks(machine, index === 0 ? backend : backendOf(machine, backend));
 }
 
 const unfit = (message: string, next: string): KfsError => new KfsError('lab-failed', message, { next });

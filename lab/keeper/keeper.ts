@@ -101,7 +101,9 @@ const machines = new Map<string, RunningMachine>();
 const putUp = (spec: LabMachine, index: number): void =>
   void machines.set(spec.name, new RunningMachine(spec, index, launch, paths));
 
-async function add(joining: LabMachine[], withoutLeases?: boolean): Promise<void> {
+async function add({ machines: joining, withoutLeases, pc }: Request & { type: 'add' }): Promise<void> {
+  launch.emulator = pc.emulator;
+  settings.firmware = pc.firmware;
   const before = plan.machines.length;
   joining.forEach((_, nth) => {
     command(['ip', '-batch', '-'], `${tapBatch(before + nth)}\n`);
@@ -141,7 +143,7 @@ function labStatus(): LabStatus {
 async function answer(request: Request): Promise<Answer> {
   if (request.type === 'power') await machineOf(request.name).act(request.action);
   if (request.type === 'cable') machineOf(request.name).plugCable(request.plugged);
-  if (request.type === 'add') await add(request.machines, request.withoutLeases);
+  if (request.type === 'add') await add(request);
   if (request.type === 'stick') plugStick(request.name, request.file);
   if (request.type === 'wait-off') await waitForOff(request.name, request.timeoutMs);
   if (request.type === 'wait') await waitForSsh(request.name, request.timeoutMs);

@@ -9,7 +9,7 @@ import { qemuArgv, qemuPowerButton } from '../machine/qemu.ts';
 import { type Hardware, memoryFolder, umlArgv, umlPowerButton } from '../machine/uml.ts';
 import { BRIDGE, tapName } from '../network/router.ts';
 import { type LabPaths, type MachinePaths, machinePaths } from '../paths.ts';
-import type { LabMachine } from '../spec.ts';
+import { type Backend, backendOf, type LabMachine } from '../spec.ts';
 import { Console } from './console.ts';
 import type { Action, Launch, MachineStatus } from './protocol.ts';
 
@@ -36,6 +36,7 @@ export class RunningMachine {
   private wanted = false;
   private queue: Promise<unknown> = Promise.resolve();
   private readonly spec: LabMachine;
+  private readonly backend: Backend;
   private readonly index: number;
   private readonly launch: Launch;
   private readonly paths: LabPaths;
@@ -43,6 +44,7 @@ export class RunningMachine {
 
   constructor(spec: LabMachine, index: number, launch: Launch, paths: LabPaths) {
     this.spec = spec;
+    this.backend = backendOf(spec, launch.settings.backend);
     this.index = index;
     this.launch = launch;
     this.paths = paths;
@@ -141,7 +143,7 @@ export class RunningMachine {
 
   private async pressPowerButton(): Promise<void> {
     this.console.note('power button pressed');
-    const press = this.launch.settings.backend === 'uml' ? umlPowerButton : qemuPowerButton;
+    const press = this.backend === 'uml' ? umlPowerButton : qemuPowerButton;
     await press(this.paths.run, this.spec.name).catch((error: Error) => this.console.note(error.message));
   }
 
@@ -187,7 +189,7 @@ export class RunningMachine {
     const stick = this.stick ? { stick: this.stick } : {};
     const context = { machine: spec, network: launch.plan.network, disk, scratch: files.root, ...stick };
     const image = launch.settings.image ? { image: launch.settings.image } : {};
-    this.boot = await decideBoot({ ...context, ...image, loader: launch.settings.backend === 'uml' });
+    this.boot = await decideBoot({ ...context, ...image, loader: this.backend === 'uml' });
     if (!this.wanted) return; // the plug was pulled meanwhile
     const { argv, env } = this.commandLine(this.boot);
     const child = spawn(argv[0]!, argv.slice(1), {
@@ -260,7 +262,7 @@ export class RunningMachine {
       ...(this.stick ? { stick: this.stick } : {}),
       quirks: launch.settings,
     };
-    if (launch.settings.backend === 'uml') {
+    if (this.backend === 'uml') {
       return {
         argv: [...onOneProcessor(launch.kernel!.linux), ...umlArgv(launch.kernel!, hardware, boot)],
         env: { TMPDIR: memoryFolder(launch.settings.memory, files.root) },

@@ -4,7 +4,7 @@ import { type ErrorCode, KfsError } from '../../runner/errors.ts';
 import type { Emulator } from '../machine/qemu.ts';
 import type { UmlKernel } from '../machine/uml.ts';
 import type { Uplink } from '../network/uplink.ts';
-import type { LabMachine, LabPlan, LabSettings } from '../spec.ts';
+import type { Firmware, LabMachine, LabPlan, LabSettings } from '../spec.ts';
 
 export const ACTIONS = ['on', 'off', 'cut', 'reset', 'freeze', 'thaw'] as const;
 export type Action = (typeof ACTIONS)[number];
@@ -16,8 +16,13 @@ export type Request =
   | { type: 'stick'; name: string; file?: string }
   /** Pulls a machine's network cable out, or plugs it in. */
   | { type: 'cable'; name: string; plugged: boolean }
-  /** Machines that join a lab that is up, and whether its router still gives addresses. */
-  | { type: 'add'; machines: LabMachine[]; withoutLeases?: boolean }
+  /** Machines that join a lab that is up, whether its router still gives addresses, and what PCs among them run on. */
+  | {
+      type: 'add';
+      machines: LabMachine[];
+      withoutLeases?: boolean;
+      pc: { emulator?: Emulator; firmware: Firmware };
+    }
   /** Answers when the machine is off by its own wish, or fails after `timeoutMs`. */
   | { type: 'wait-off'; name: string; timeoutMs: number }
   /** Answers when the machine's ssh server greets, or fails after `timeoutMs`. */

@@ -96,7 +96,7 @@ async function makeParts(backend: Backend, { begin, report, signal }: LabTry): P
   begin('builder');
   await ensureBuilder(report, signal);
   begin('kernel');
-  await engineOf({ ...DEFAULTS, backend }, report, signal);
+  await engineOf(backend, [], report, signal);
   begin('image');
   await ensureImage({ report, signal });
 }

@@ -6,8 +6,8 @@ import { CHECKOUT } from '../../runner/cli/context.ts';
 import type { Counts } from '../../runner/cli/test/suite.ts';
 import { duration } from '../../runner/duration.ts';
 import { inTurn, succeeds, sumOf } from './book-run.ts';
+import { JOIN_LIMIT_MS, timedFromPowerOn } from './power-on.ts';
 
-const LIMIT_MS = 90 * 60_000;
 const LOOK_MS = 30_000;
 
 interface Status {
@@ -27,25 +27,24 @@ export async function joinWhileAway(
     ['install', 'arm', armed, '--join'],
     ['install', 'welcome', '1', '--for', '24h'],
     ['install', 'away'],
-    ['lab', 'power', armed, 'on'],
-    ['lab', 'power', unknown, 'on'],
   ];
   const away = await inTurn(orders.map(order => () => succeeds(state, order, signal)));
   if (away.failed > 0) return away;
-  const begun = Date.now();
-  const late = await waitUntilJoined(state, [armed, unknown], signal);
-  const time = duration(Date.now() - begun);
-  process.stdout.write(
-    late.length > 0 ? `${late.join(', ')} didn't join in ${time}\n` : `both joined after ${time}\n`,
-  );
-  const joined = { passed: 2 - late.length, failed: late.length, skipped: 0 };
-  return sumOf(away, joined, await succeeds(state, ['install', 'back'], signal));
+  const names = [armed, unknown];
+  const joined = await timedFromPowerOn(state, names, signal, async () => {
+    const late = await waitUntilJoined(state, names, signal);
+    if (late.length > 0)
+      process.stdout.write(`${late.join(', ')} didn't join in ${duration(JOIN_LIMIT_MS)}\n`);
+    const counts = { passed: names.length - late.length, failed: late.length, skipped: 0 };
+    return sumOf(counts, await succeeds(state, ['install', 'back'], signal));
+  });
+  return sumOf(away, joined);
 }
 
 /** Resolves with those that haven't when the time is over. */
 async function waitUntilJoined(state: string, names: string[], signal: AbortSignal): Promise<string[]> {
   let late = names;
-  for (const end = Date.now() + LIMIT_MS; late.length > 0 && Date.now() < end && !signal.aborted; ) {
+  for (const end = Date.now() + JOIN_LIMIT_MS; late.length > 0 && Date.now() < end && !signal.aborted; ) {
     await sleep(LOOK_MS, undefined, { signal }).catch(() => {});
     const asked = spawnSync(join(CHECKOUT, 'kfs'), ['--state', state, '--json', 'install', 'status'], {
       encoding: 'utf8',

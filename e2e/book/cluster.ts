@@ -14,7 +14,7 @@ export const onCluster = (
 ): Suite['run'] =>
   inLab(context => {
     const { signal } = context;
-    return inFreshLab(name, signal, async state => {
+    return inFreshLab(name, context, async state => {
       // What is named would be run in any case; between two steps, what is kept is restored.
       return inTurn([
         () => runBook(state, ['--to', 'plan'], signal),

@@ -36,7 +36,7 @@ export const labBookSuite: Suite = {
   beside: true,
   about:
     "the book on a lab machine to its end, with --prove, then --twice; what nothing has changed for is restored (--full: from an empty disk, every check after the reboot and the power cut, then Kubernetes' own tests, the CIS benchmark, the secrets)",
-  run: inLab(context => inFreshLab('lab-book', context.signal, state => bookInLab(state, context))),
+  run: inLab(context => inFreshLab('lab-book', context, state => bookInLab(state, context))),
 };
 
 /** The lab writes the plan, so the run that proves begins below the step that would have written it. */

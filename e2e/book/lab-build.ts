@@ -8,5 +8,5 @@ export const labBuildSuite: Suite = {
   name: 'lab-build',
   about:
     "the lab's kernel and the operating system's image, if the cache does not have them (a quarter of an hour)",
-  run: inLab(({ signal }) => inFreshLab('lab-build', signal, async (_state, up) => up)),
+  run: inLab(({ signal }) => inFreshLab('lab-build', { signal }, async (_state, up) => up)),
 };

@@ -17,6 +17,7 @@ interface TestFlags {
   full?: boolean;
   with?: string[];
   fresh?: boolean;
+  keep?: boolean;
   within?: number;
   only?: string;
   list?: boolean;
@@ -42,6 +43,7 @@ export function register(program: Command): void {
       ).argParser(minutes),
     )
     .option('--only <text>', 'only test files whose path contains this text')
+    .option('--keep', 'leave the lab of lab-book, machines, joining, workers, or pc running, to look at it')
     .option('--list', 'list the suites')
     .action(async (names: string[], flags: TestFlags) => {
       if (flags.list) return list();
@@ -82,8 +84,8 @@ async function runSuites(suites: Suite[], flags: TestFlags, trusting: boolean): 
     else if (suite.beside && suite !== suites.at(-1) && availableParallelism() > 1)
       beside.push(runBeside(suite, flags, deadline, signal));
     else {
-      const { only: filter, full, fresh } = flags;
-      results.push(await runSuite(suite, { signal, filter, full, fresh, trusting, fits }));
+      const { only: filter, full, fresh, keep } = flags;
+      results.push(await runSuite(suite, { signal, filter, full, fresh, keep, trusting, fits }));
     }
   }
   for (const finish of beside) results.push(await finish());
@@ -109,6 +111,7 @@ function runBeside(
     ...only,
     ...(flags.full ? ['--full'] : []),
     ...(flags.fresh ? ['--fresh'] : []),
+    ...(flags.keep ? ['--keep'] : []),
   ];
   process.stdout.write(
     `\n── ${name}  runs beside the other suites. Its output is in ${log} and will appear here later.\n`,

@@ -36,6 +36,8 @@ export interface SuiteContext {
   full?: boolean;
   /** Everything is run, also that for which nothing has changed. */
   fresh?: boolean;
+  /** The lab in which the book has run stays, for a person to look at. */
+  keep?: boolean;
   /** Tests that have passed, and for which nothing has changed since, may be left out. */
   trusting?: boolean;
   /** Whether what takes so many minutes is expected to end within the time that was given (`--within`). */

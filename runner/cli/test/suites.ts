@@ -10,6 +10,7 @@ import { joiningSuite } from '../../../e2e/book/joining.ts';
 import { labBookSuite } from '../../../e2e/book/lab-book.ts';
 import { labBuildSuite } from '../../../e2e/book/lab-build.ts';
 import { machinesSuite } from '../../../e2e/book/machines.ts';
+import { pcSuite, workersSuite } from '../../../e2e/book/workers.ts';
 import { killedSuite } from '../../../e2e/killed/suite.ts';
 import { mistakesSuite } from '../../../e2e/mistakes/suite.ts';
 import { upgradedSuite } from '../../../e2e/upgraded/suite.ts';
@@ -103,6 +104,8 @@ export const SUITES: Suite[] = [
   }),
   machinesSuite,
   joiningSuite,
+  workersSuite,
+  pcSuite,
   mistakesSuite,
   killedSuite,
   agedSuite,

@@ -1,0 +1,92 @@
+/** Blank machines whose power buttons are pressed, and how long they take to join. */
+import { readFileSync } from 'node:fs';
+import { processorsIn } from '../../lab/machine/balance.ts';
+import { compileBook } from '../../runner/book/compile.ts';
+import type { Counts } from '../../runner/cli/test/suite.ts';
+import { duration } from '../../runner/duration.ts';
+import { loadPlan } from '../../runner/plan/load.ts';
+import { readCells } from '../../runner/run/read-cells.ts';
+import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import { inTurn, kfs, succeeds, sumOf } from './book-run.ts';
+
+/** What a machine has reached when the check of this step has passed. */
+const REACHED = { 'os-install': 'installed', 'ceph-osd': 'disk in use', 'node-kubelet': 'Ready' };
+
+/** A machine that can't join is tried again and again. */
+export const JOIN_LIMIT_MS = 90 * 60_000;
+
+/** To the plan and to the running lab, switched off. */
+export const addMachines = (
+  state: string,
+  machines: string[],
+  labOptions: string[],
+  signal: AbortSignal,
+): Promise<Counts> =>
+  inTurn([
+    () => succeeds(state, ['plan', 'add', ...machines], signal),
+    () => succeeds(state, ['lab', 'up', '--no-power', ...labOptions], signal),
+  ]);
+
+/** The runner installs them over the network, and then runs the book's steps on them. */
+export async function joinWithRunner(state: string, names: string[], signal: AbortSignal): Promise<Counts> {
+  const armed = await inTurn(
+    names.map(name => () => succeeds(state, ['install', 'arm', name, '--join'], signal)),
+  );
+  if (armed.failed > 0) return armed;
+  const serving = new AbortController();
+  const served = kfs(state, ['install', 'serve', '--boot'], AbortSignal.any([signal, serving.signal]));
+  try {
+    const late = AbortSignal.any([signal, AbortSignal.timeout(JOIN_LIMIT_MS)]);
+    const join = () => succeeds(state, ['install', 'join', '--once'], late);
+    return sumOf(armed, await timedFromPowerOn(state, names, signal, join));
+  } finally {
+    serving.abort();
+    await served;
+  }
+}
+
+/** Switches them on and waits for `join`. Each machine is a test: it must have reached everything since then. */
+export async function timedFromPowerOn(
+  state: string,
+  names: string[],
+  signal: AbortSignal,
+  join: () => Promise<Counts>,
+): Promise<Counts> {
+  const [begun, before] = [Date.now(), ticks()];
+  const joined = await inTurn([
+    ...names.map(name => () => succeeds(state, ['lab', 'power', name, 'on'], signal)),
+    join,
+  ]);
+  if (joined.failed > 0) return joined;
+  const after = ticks();
+  const busy = Math.round(100 * (1 - (after.idle - before.idle) / (after.all - before.all)));
+  process.stdout.write(
+    `\nfrom the power button to the last step: ${duration(Date.now() - begun)}, processors ${busy} % busy\n`,
+  );
+  return sumOf(joined, await reachedSince(begun, state, names));
+}
+
+async function reachedSince(begun: number, state: string, names: string[]): Promise<Counts> {
+  const paths = statePaths(state);
+  const cells = readCells({ manifest: await compileBook(CHECKOUT), plan: loadPlan(paths.plan), paths });
+  const counts = { passed: 0, failed: 0, skipped: 0 };
+  for (const name of names) {
+    const times = Object.entries(REACHED).map(([id, what]) => {
+      const at = cells.find(({ step, subject }) => step === id && subject === name)?.provenAt ?? 0;
+      return { what, ms: at - begun };
+    });
+    const said = times.map(({ what, ms }) =>
+      ms > 0 ? `${what} after ${Math.round(ms / 1000)} s` : `never ${what}`,
+    );
+    process.stdout.write(`  ${name}: ${said.join(', ')}\n`);
+    counts[times.every(({ ms }) => ms > 0) ? 'passed' : 'failed']++;
+  }
+  return counts;
+}
+
+/** Of all the host's processors. */
+const ticks = () =>
+  [...processorsIn(readFileSync('/proc/stat', 'utf8')).values()].reduce((sum, one) => ({
+    all: sum.all + one.all,
+    idle: sum.idle + one.idle,
+  }));

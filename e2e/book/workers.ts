@@ -1,0 +1,40 @@
+/**
+ * Slow: machines that only store data and run pods join a cluster of one. That leaves them most of the host's processors,
+ * so these suites give the times in the chapter Zero touch.
+ */
+import type { Suite } from '../../runner/cli/test/suite.ts';
+import { succeeds } from './book-run.ts';
+import { onCluster } from './cluster.ts';
+import { addMachines, joinWithRunner } from './power-on.ts';
+
+const WORKER = 'roles=storage+node';
+
+export const workersSuite: Suite = {
+  name: 'workers',
+  full: true,
+  minutes: 60,
+  about: 'one machine joins, then three at once; one is replaced by a blank one, and then taken out',
+  run: onCluster('workers', (state, { signal }) => [
+    () => addMachines(state, [WORKER], [], signal),
+    () => joinWithRunner(state, ['n2'], signal),
+    () => addMachines(state, [WORKER, WORKER, WORKER], [], signal),
+    () => joinWithRunner(state, ['n3', 'n4', 'n5'], signal),
+    () => succeeds(state, ['lab', 'power', 'n5', 'cut'], signal),
+    () => succeeds(state, ['lab', 'wipe', 'n5'], signal),
+    () => joinWithRunner(state, ['n5'], signal),
+    () => succeeds(state, ['lab', 'power', 'n5', 'cut'], signal),
+    () => succeeds(state, ['plan', 'remove', 'n5'], signal),
+  ]),
+};
+
+export const pcSuite: Suite = {
+  name: 'pc',
+  full: true,
+  minutes: 60,
+  about: "a PC with Secure Boot joins, from its firmware to a node with Debian's own kernel",
+  run: onCluster('pc', (state, { signal }) => [
+    () =>
+      addMachines(state, [`${WORKER},disk=/dev/vda,data=/dev/vdb`], ['--firmware', 'secure-boot'], signal),
+    () => joinWithRunner(state, ['n2'], signal),
+  ]),
+};

@@ -11,6 +11,7 @@ const ONE_MACHINE = 'one-machine/proof';
 export const onCluster = (
   name: string,
   steps: (state: string, context: SuiteContext) => (() => Promise<Counts>)[],
+  builtTo = ONE_MACHINE,
 ): Suite['run'] =>
   inLab(context => {
     const { signal } = context;
@@ -18,8 +19,7 @@ export const onCluster = (
       // What is named would be run in any case; between two steps, what is kept is restored.
       return inTurn([
         () => runBook(state, ['--to', 'plan'], signal),
-        () =>
-          runBook(state, ['--from', 'plan-show', '--to', ONE_MACHINE, '--prove', '--destroy', 'n1'], signal),
+        () => runBook(state, ['--from', 'plan-show', '--to', builtTo, '--prove', '--destroy', 'n1'], signal),
         ...steps(state, context),
       ]);
     });

@@ -1,5 +1,9 @@
 /** Blank machines whose power buttons are pressed, and how long they take to join. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
 import { processorsIn } from '../../lab/machine/balance.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import type { Counts } from '../../runner/cli/test/suite.ts';
@@ -7,7 +11,7 @@ import { duration } from '../../runner/duration.ts';
 import { loadPlan } from '../../runner/plan/load.ts';
 import { readCells } from '../../runner/run/read-cells.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
-import { inTurn, kfs, succeeds, sumOf } from './book-run.ts';
+import { inTurn, succeeds, sumOf } from './book-run.ts';
 
 /** What a machine has reached when the check of this step has passed. */
 const REACHED = { 'os-install': 'installed', 'ceph-osd': 'disk in use', 'node-kubelet': 'Ready' };
@@ -33,17 +37,32 @@ export async function joinWithRunner(state: string, names: string[], signal: Abo
     names.map(name => () => succeeds(state, ['install', 'arm', name, '--join'], signal)),
   );
   if (armed.failed > 0) return armed;
-  const serving = new AbortController();
-  const served = kfs(state, ['install', 'serve', '--boot'], AbortSignal.any([signal, serving.signal]));
+  const server = spawn(`${CHECKOUT}/kfs`, ['--state', state, 'install', 'serve', '--boot'], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  const ended = once(server, 'close');
   try {
+    // A blank machine that gets no answer from the network stays off.
+    await listening(server.stdout);
     const late = AbortSignal.any([signal, AbortSignal.timeout(JOIN_LIMIT_MS)]);
     const join = () => succeeds(state, ['install', 'join', '--once'], late);
     return sumOf(armed, await timedFromPowerOn(state, names, signal, join));
   } finally {
-    serving.abort();
-    await served;
+    server.kill();
+    await ended;
   }
 }
+
+/** Also prints all that the server says. */
+const listening = (output: Readable) =>
+  new Promise<void>((resolve, reject) => {
+    createInterface(output)
+      .on('line', line => {
+        process.stdout.write(`${line}\n`);
+        if (line.startsWith('waiting for armed machines')) resolve();
+      })
+      .on('close', () => reject(new Error('kfs install serve has ended')));
+  });
 
 /** Switches them on and waits for `join`. Each machine is a test: it must have reached everything since then. */
 export async function timedFromPowerOn(

@@ -32,9 +32,13 @@ export const pcSuite: Suite = {
   full: true,
   minutes: 60,
   about: "a PC with Secure Boot joins, from its firmware to a node with Debian's own kernel",
-  run: onCluster('pc', (state, { signal }) => [
-    () =>
-      addMachines(state, [`${WORKER},disk=/dev/vda,data=/dev/vdb`], ['--firmware', 'secure-boot'], signal),
-    () => joinWithRunner(state, ['n2'], signal),
-  ]),
+  run: onCluster(
+    'pc',
+    (state, { signal }) => [
+      () =>
+        addMachines(state, [`${WORKER},disk=/dev/vda,data=/dev/vdb`], ['--firmware', 'secure-boot'], signal),
+      () => joinWithRunner(state, ['n2'], signal),
+    ],
+    'one-machine/node',
+  ),
 };

@@ -41,7 +41,7 @@ describe('what a machine boots', () => {
     await assert.rejects(decideBoot(context), {
       code: 'lab-failed',
       message: /n1 has nothing to boot/,
-      next: /kfs run os-stick.*kfs lab stick n1 FILE.*kfs --state DIR lab up --image test/,
+      next: /kfs run os-stick.*kfs lab stick n1 FILE.*kfs install arm n1.*kfs --state DIR lab up --image test/,
     });
   });
 

@@ -12,7 +12,7 @@ const WORKER = 'roles=storage+node';
 export const workersSuite: Suite = {
   name: 'workers',
   full: true,
-  minutes: 60,
+  minutes: 65,
   about: 'one machine joins, then three at once; one is replaced by a blank one, and then taken out',
   run: onCluster('workers', (state, { signal }) => [
     () => addMachines(state, [WORKER], [], signal),

@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Lab } from './lab.ts';
+import { machinePaths } from './paths.ts';
 import { withOneMachine } from './testing/one-machine.ts';
 import { noLab, planOf, sshTo, switchOn } from './testing/support.ts';
 
@@ -78,5 +80,21 @@ describe('a lab that grows', { skip: noLab, timeout: 1_200_000 }, () => {
     assert.ok(status.up && status.machines[1]?.power === 'on' && status.machines[1].frozen);
     await lab.power('n2', 'thaw');
     assert.equal(await ssh('n2', 'ls /run/before'), '/run/before');
+  });
+
+  test('a PC joins with the firmware that is asked for, and the fast machines go on', async () => {
+    const before = await booted();
+    const { plan } = await lab.spec();
+    const pc = (await planOf(folder, 3, 'qemu')).machines[2]!;
+    const grown = { ...plan, machines: [...plan.machines, pc] };
+    await lab.up({ plan: grown, settings: { firmware: 'uefi' } });
+    await lab.power('n3', 'on');
+    const screen = () => readFile(machinePaths(lab.paths, 'n3').log, 'utf8');
+    const uefi = /BdsDxe/;
+    for (const end = Date.now() + 180_000; Date.now() < end && !uefi.test(await screen()); ) await sleep(500);
+    assert.match(await screen(), uefi);
+    await lab.power('n3', 'cut');
+    await assert.rejects(lab.up({ plan: grown, settings: { firmware: 'bios' } }), /settings changed/);
+    assert.equal(await booted(), before);
   });
 });

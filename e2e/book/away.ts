@@ -21,8 +21,6 @@ export async function joinWhileAway(
   signal: AbortSignal,
 ): Promise<Counts> {
   const orders = [
-    ['plan', 'add', '2'],
-    ['lab', 'up', '--no-power'],
     ['plan', 'remove', unknown, '--plan-only'],
     ['install', 'arm', armed, '--join'],
     ['install', 'welcome', '1', '--for', '24h'],

@@ -22,6 +22,7 @@ export const joiningSuite: Suite = {
     () => joinWithRunner(state, ['n2', 'n3'], signal),
     () => runBook(state, ['--to', GROWN], signal),
     () => runBook(state, [AWAY], signal),
+    () => addMachines(state, ['2'], [], signal),
     () => joinWhileAway(state, ['n4', 'n5'], signal),
     () => runBook(state, ['--to', GROWN], signal),
     () => runBook(state, ['--twice', '--to', GROWN], signal),

@@ -8,6 +8,7 @@ import { assignAddresses } from './addresses.ts';
 import { runBook, succeeds } from './book-run.ts';
 import { onCluster } from './cluster.ts';
 import { measuredIn } from './measured.ts';
+import { addMachines } from './power-on.ts';
 
 const SECOND_AND_THIRD = ['n2', 'n3'];
 
@@ -19,8 +20,7 @@ export const machinesSuite: Suite = {
   run: onCluster('machines', (state, { signal, output }) => {
     const record = join(output, 'record.json');
     return [
-      () => succeeds(state, ['plan', 'add', String(SECOND_AND_THIRD.length)], signal),
-      () => succeeds(state, ['lab', 'up', '--no-power'], signal),
+      () => addMachines(state, [String(SECOND_AND_THIRD.length)], [], signal),
       () => runBook(state, ['--prove', '--destroy', ...SECOND_AND_THIRD], signal),
       () => assignAddresses(state, ['n1', ...SECOND_AND_THIRD], signal),
       () => runBook(state, [], signal),

@@ -1,10 +1,10 @@
 /** Blank machines whose power buttons are pressed, and how long they take to join. */
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { processorsIn } from '../../lab/machine/balance.ts';
+import { end } from '../../lab/testing/installation.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import type { Counts } from '../../runner/cli/test/suite.ts';
 import { duration } from '../../runner/duration.ts';
@@ -40,7 +40,6 @@ export async function joinWithRunner(state: string, names: string[], signal: Abo
   const server = spawn(`${CHECKOUT}/kfs`, ['--state', state, 'install', 'serve', '--boot'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
-  const ended = once(server, 'close');
   try {
     // A blank machine that gets no answer from the network stays off.
     await listening(server.stdout);
@@ -48,8 +47,7 @@ export async function joinWithRunner(state: string, names: string[], signal: Abo
     const join = () => succeeds(state, ['install', 'join', '--once'], late);
     return sumOf(armed, await timedFromPowerOn(state, names, signal, join));
   } finally {
-    server.kill();
-    await ended;
+    await end(server);
   }
 }
 

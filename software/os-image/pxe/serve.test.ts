@@ -7,13 +7,10 @@ import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { promisify } from 'node:util';
 import { ensurePackages } from '../../../runner/host-packages.ts';
-import { namespacesDenied } from '../../builder/namespaces.ts';
 import { DNSMASQ } from './dnsmasq.ts';
+import { noWire, onWire } from './testing/wire.ts';
 
 const run = promisify(execFile);
-const asRoot = process.getuid?.() === 0;
-const NAMESPACES = asRoot ? ['--net'] : ['--user', '--map-root-user', '--net'];
-const denied = asRoot ? undefined : namespacesDenied(NAMESPACES);
 
 interface Scene {
   before: string[];
@@ -28,16 +25,15 @@ interface Scene {
   restarted: string[];
 }
 
-describe('a machine that starts from the network', { skip: denied?.why ?? false, timeout: 300_000 }, () => {
+describe('a machine that starts from the network', { skip: noWire, timeout: 300_000 }, () => {
   // A comma and a hash mean something in dnsmasq's configuration.
   const folder = mkdtempSync(join(tmpdir(), 'kfs-pxe, "#1" '));
   let scene: Scene;
 
   before(async () => {
     await ensurePackages([DNSMASQ]);
-    const here = (name: string) => join(import.meta.dirname, 'testing', name);
-    const words = ['sh', here('wire.sh'), process.execPath, here('scene.ts'), folder];
-    const { stdout } = await run('unshare', [...NAMESPACES, ...words], {
+    const program = join(import.meta.dirname, 'testing', 'scene.ts');
+    const { stdout } = await run(...onWire(process.execPath, program, folder), {
       env: { ...process.env, TMPDIR: folder },
     });
     scene = JSON.parse(stdout) as Scene;

@@ -51,9 +51,11 @@ function ask(question: Buffer, port: number, address: string): Promise<Offer | u
     };
     const timer = setTimeout(end, Number(patience));
     socket.on('error', reject);
-    socket.on('message', bytes =>
-      end({ server: [...bytes.subarray(20, 24)].join('.'), file: until(bytes.subarray(108, 236)) }),
-    );
+    socket.on('message', bytes => {
+      const file = until(bytes.subarray(108, 236));
+      // Other answers offer only an address.
+      if (file || bytes.includes('PXEClient')) end({ server: bytes.subarray(20, 24).join('.'), file });
+    });
     socket.bind(68, () => {
       socket.setBroadcast(true);
       socket.send(question, port, address);

@@ -1,0 +1,67 @@
+/**
+ * While the workstation is off, the cluster's DHCP server shares its machine and its port with the dnsmasq that starts
+ * new machines. Both run here, the first with the settings in the book.
+ */
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { promisify } from 'node:util';
+import { compileBook } from '../../runner/book/compile.ts';
+import { ensurePackages } from '../../runner/host-packages.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+import { DNSMASQ } from '../../software/os-image/pxe/dnsmasq.ts';
+import { dhcpConfig } from '../../software/os-image/pxe/proxy.ts';
+import { noWire, onWire } from '../../software/os-image/pxe/testing/wire.ts';
+
+const API = '10.77.0.10';
+const ARMED = '52:54:00:77:00:14';
+const DEVICES = Array.from({ length: 20 }, (_, index) => `10.77.0.${100 + index}`);
+
+const PLAN = {
+  KFS_SUBNET: '10.77.0.0/24',
+  KFS_API_ADDRESS: API,
+  KFS_API_NAME: 'api.kfs.internal',
+  KFS_DOMAIN: 'kfs.internal',
+  KFS_DEVICES: '10.77.0.100,10.77.0.199',
+  KFS_NETMASK: '255.255.255.0',
+  KFS_ROUTER: '10.77.0.1',
+};
+
+test('every device can renew its address at the address that moves, and an armed PC still starts', {
+  skip: noWire,
+}, async t => {
+  await ensurePackages([DNSMASQ, { package: 'nftables', why: "loads the book's rules", probe: 'nft' }]);
+  const cwd = mkdtempSync(join(tmpdir(), 'kfs-renewals-'));
+  t.after(() => rmSync(cwd, { recursive: true }));
+  const { text } = (await compileBook(CHECKOUT)).steps.find(({ id }) => id === 'dhcp-server')!;
+  const place = { address: API, port: 8081, subnet: PLAN.KFS_SUBNET };
+  writeFileSync(join(cwd, 'boot.conf'), dhcpConfig(place, { macs: [ARMED] }).replace(/^user=.*/m, ''));
+  const script = `
+    ip address add ${API}/32 dev wire
+    # Of the step, only its files are needed, without the machine's directories.
+    sudo() { test "$1" != install || sed -E 's,=/(etc|run|var)/.*/,=./,' > "$(basename "\${!#}")"; }
+    ${text}
+    nft 'add table inet filter; add chain inet filter opened'
+    nft --file ./dhcp.nft
+    touch resolv.conf
+    for server in dnsmasq boot; do
+      setpriv --pdeathsig KILL dnsmasq --no-daemon --conf-file=$server.conf &> $server.log &
+      until grep --silent started $server.log; do kill -0 $!; sleep 0.05; done
+    done
+    there() { nsenter --target "$KFS_MACHINE_PID" --net "$@"; }
+    for device in ${DEVICES.join(' ')}; do there ip address add $device/24 dev card; done
+    there "$0" "$1/renew.ts" ${API} ${DEVICES.join(' ')}
+    there "$0" "$1/firmware.ts" 20000 ${ARMED}/7`;
+  const clients = join(CHECKOUT, 'software/os-image/pxe/testing');
+  const { stdout } = await promisify(execFile)(...onWire('bash', '-euc', script, process.execPath, clients), {
+    cwd,
+    env: { ...process.env, ...PLAN, PATH: `${process.env.PATH}:/usr/sbin` },
+  });
+  assert.deepEqual(stdout.trimEnd().split('\n'), [
+    ...DEVICES.map(device => `${device} from ${API}`),
+    `${API} shimx64.efi`,
+  ]);
+});

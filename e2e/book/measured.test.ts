@@ -3,7 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { measuredIn } from './measured.ts';
+import { compileBook } from '../../runner/book/compile.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+import { MEASURING, measuredIn } from './measured.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kfs-measured-'));
 after(() => rmSync(folder, { recursive: true }));
@@ -31,4 +33,11 @@ test('what the steps that measure have printed is shown from the record, and not
 test('a run that did not come to these steps, or wrote no record, has measured nothing', () => {
   assert.equal(measuredIn(recordWith({ tools: step('bash') })), '');
   assert.equal(measuredIn(join(folder, 'none.json')), '');
+});
+
+test('the figures of every drill in the book are shown', async () => {
+  const { steps } = await compileBook(CHECKOUT);
+  const isDrill = (id: string) => id.startsWith('drill-');
+  const shows = steps.flatMap(({ id, kind }) => (kind === 'show' ? [id] : []));
+  assert.deepEqual(MEASURING.filter(isDrill).sort(), shows.filter(isDrill).sort());
 });

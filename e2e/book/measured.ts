@@ -2,8 +2,15 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { recordSchema } from '../../runner/cli/record-file.ts';
 
-/** Steps of the chapter Proof whose output is measurements: how fast a pod is ready, and who has the memory. */
-const MEASURING = ['proof-speed', 'proof-memory'];
+const DRILLS = ['calm', 'cut', 'cable', 'freeze', 'hung', 'full', 'clock'];
+
+/** Steps whose output is measurements: how fast a pod is ready, who has the memory, and what each failure interrupts. */
+export const MEASURING = [
+  'proof-speed',
+  'proof-memory',
+  ...DRILLS.map(drill => `drill-${drill}-pauses`),
+  'drill-cut-back',
+];
 
 /** The recorded output of these steps under their names; empty where the record is missing or has none of them. */
 export function measuredIn(record: string): string {

@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { proposePlan } from '../../lab/spec.ts';
 import { Armings } from '../../software/os-image/install/arming.ts';
 import { describer } from '../../software/os-image/welcome/describer.ts';
@@ -23,7 +24,8 @@ function workstation(t: TestContext) {
   const paths = statePaths(root);
   const configs = join(root, 'os');
   mkdirSync(configs);
-  writeFileSync(paths.plan, proposePlan(1, 'uml', 'lab/ssh_config'));
+  const planOne = () => writeFileSync(paths.plan, proposePlan(1, 'uml', 'lab/ssh_config'));
+  planOne();
   const said: string[] = [];
   const asked: string[] = [];
   const prepare = async (name: string) => {
@@ -34,7 +36,7 @@ function workstation(t: TestContext) {
   const welcomes = new Welcomes(join(configs, 'install'));
   const household = { ...householdOf({ paths, book: root, json: false }), prepare };
   const describe = describer({ armings, welcomes, configs, household, tell: line => void said.push(line) });
-  return { describe, armings, welcomes, said, asked, plan: () => loadPlan(paths.plan) };
+  return { describe, armings, welcomes, said, asked, planOne, plan: () => loadPlan(paths.plan) };
 }
 
 const soon = () => new Date(Date.now() + 60_000);
@@ -67,6 +69,17 @@ test('a welcome machine gets the next name and address, a worker’s roles, and 
   assert.equal(armed?.address, '192.0.2.9', 'it asks from the address that it has now');
   assert.deepEqual(armed?.own, { address: '10.77.0.12/24', router: '10.77.0.1', dns: ['10.77.0.1'] });
   assert.deepEqual((await welcomes.now()).joining, {});
+});
+
+test('a machine that gets the name of one that was removed gets a config of its own', async t => {
+  const { describe, welcomes, asked, planOne } = workstation(t);
+  await welcomes.begin(2, soon());
+  for (const mac of [NEW, OTHER]) {
+    while ((await describe(description(mac, disk('sda')), '192.0.2.9')).status === 202);
+    planOne();
+    await sleep(5); // so that the config is older than the next request
+  }
+  assert.deepEqual(asked, ['n2', 'n2']);
 });
 
 test('of two that ask at once, one is the last that may join', async t => {

@@ -110,19 +110,21 @@ class Configs {
   }
 
   async has(name: string, since: string): Promise<boolean> {
-    if (this.#made.has(name) || (await this.#isNewer(name, since))) return true;
-    if (Date.now() - (this.#begun.get(name) ?? 0) > AGAIN_MS) this.#make(name);
+    // Another machine may have had the name, and its config has that machine's key and disks.
+    const arrival = `${name} ${since}`;
+    if (this.#made.has(arrival) || (await this.#isNewer(name, since))) return true;
+    if (Date.now() - (this.#begun.get(arrival) ?? 0) > AGAIN_MS) this.#make(name, arrival);
     return false;
   }
 
-  #make(name: string): void {
+  #make(name: string, arrival: string): void {
     const { household, tell } = this.#options;
-    this.#begun.set(name, Number.POSITIVE_INFINITY);
+    this.#begun.set(arrival, Number.POSITIVE_INFINITY);
     household.prepare(name).then(
-      () => void this.#made.add(name),
+      () => void this.#made.add(arrival),
       (error: Error) => {
         tell(`the config of ${name} isn't made yet: ${error.message}`);
-        this.#begun.set(name, Date.now());
+        this.#begun.set(arrival, Date.now());
       },
     );
   }

@@ -9,6 +9,7 @@ import { onInterrupt } from '../../interrupt.ts';
 import type { Runner } from '../../run/runner.ts';
 import { type Globals, globals } from '../context.ts';
 import { EXIT } from '../exit.ts';
+import { machinesOf } from '../install-job.ts';
 import { openRunner, planOnDisk } from '../open.ts';
 import { runSeries } from '../run.ts';
 import { Newcomers } from './newcomers.ts';
@@ -43,13 +44,16 @@ async function letJoin(at: Globals, once: boolean): Promise<number> {
     },
   });
   const configs = join(at.paths.root, 'os');
-  const armings = new Armings(folderOf(configs));
+  const armings = () => {
+    const plan = planOnDisk(at);
+    return new Armings(folderOf(configs), plan ? () => machinesOf(plan) : undefined);
+  };
   const look = () => waitingMachines(configs, planOnDisk(at) ?? null);
   tell(once ? 'waiting until all armed machines have joined' : 'waiting for new machines; Ctrl-C ends this');
   let told = '';
   while (!interrupt.signal.aborted) {
     // Before the others: a machine that has just received its config is no longer among these.
-    const announced = once ? await armings.announced() : [];
+    const announced = once ? await armings().announced() : [];
     const waiting = await look();
     if (once && announced.length + countOf(waiting) === 0) return EXIT.ok;
     const due = await newcomers.due(waiting);

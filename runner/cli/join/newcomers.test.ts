@@ -38,7 +38,7 @@ async function installed(t: TestContext, rounds: CellRef[][], outcomes: boolean[
     },
     tell: line => void said.push(line),
   });
-  const waiting = () => waitingMachines(join(root, 'os'), PLAN);
+  const waiting = (plan = PLAN) => waitingMachines(join(root, 'os'), plan);
   return { newcomers, runner, ran, said, waiting };
 }
 
@@ -93,4 +93,11 @@ test('what was stale before is named when a machine could not join', async t => 
   newcomers.begin(runner, await waiting());
   await newcomers.settled();
   assert.match(said[1]!, /1 finished step is stale.*kfs run --stale/);
+});
+
+test("the permission to erase data disks doesn't pass to the next machine with the same name", async t => {
+  const { waiting } = await installed(t, [[]], []);
+  const machines = [PLAN.machines[0]!, { ...PLAN.machines[1]!, mac: '52:54:00:00:00:99' }];
+  assert.deepEqual((await waiting()).installed, ['n2']);
+  assert.deepEqual((await waiting({ ...PLAN, machines })).installed, []);
 });

@@ -4,6 +4,7 @@ import { folderOf } from '../../../software/os-image/install/cli.ts';
 import { hasConfig } from '../../../software/os-image/welcome/describer.ts';
 import { Welcomes } from '../../../software/os-image/welcome/welcome.ts';
 import type { Plan } from '../../plan/plan.ts';
+import { machinesOf } from '../install-job.ts';
 
 export interface Waiting {
   /** They have joined the plan by themselves, and wait for their config. */
@@ -13,14 +14,14 @@ export interface Waiting {
 }
 
 export async function waitingMachines(configs: string, plan: Plan | null): Promise<Waiting> {
-  const machines = plan?.machines ?? [];
+  const machines = plan ? machinesOf(plan) : [];
   const folder = folderOf(configs);
   const { joining } = await new Welcomes(folder).now();
-  const installed = await new Armings(folder).joining();
+  const installed = await new Armings(folder, () => machines).joining();
   const unprepared: string[] = [];
   for (const { name, mac } of machines) {
     const since = joining[mac];
     if (since && !(await hasConfig(configs, name, since))) unprepared.push(name);
   }
-  return { unprepared, installed: installed.filter(name => machines.some(machine => machine.name === name)) };
+  return { unprepared, installed };
 }

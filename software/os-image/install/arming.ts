@@ -28,11 +28,18 @@ export interface Arming extends InstallMachine {
 
 export type Claim = { arming: Arming } | { status: 403 | 409; machine?: string; reason: string };
 
+/** Which machine an arming is for, and what it allows to be erased. */
+const WHO = ['name', 'mac'] as const;
+const WHAT = [...WHO, 'disk', 'erase'] as const;
+
 export class Armings {
   readonly #folder: string;
+  readonly #planned: (() => InstallMachine[]) | undefined;
 
-  constructor(folder: string) {
+  /** `planned`: the plan's machines at that moment. An arming holds only as long as the plan agrees with it. */
+  constructor(folder: string, planned?: () => InstallMachine[]) {
     this.#folder = folder;
+    this.#planned = planned;
   }
 
   /** Good for one request until then. */
@@ -55,24 +62,25 @@ export class Armings {
   /** What stands about a machine; of an arming that has ended nothing does. */
   async of({ mac }: InstallMachine): Promise<{ armed?: Arming; handed?: Arming }> {
     const [armed, handed] = await Promise.all([this.#read('armed', mac), this.#read('handed', mac)]);
-    return { ...(armed && !hasEnded(armed) && { armed }), ...(handed && { handed }) };
+    return { ...(armed && this.#holds(armed) && { armed }), ...(handed && { handed }) };
   }
 
   /** MAC addresses of the machines that are armed now, sorted. */
   async expected(): Promise<string[]> {
     const all = await this.#all('armed');
-    return all.flatMap(arming => (hasEnded(arming) ? [] : [arming.mac])).sort();
+    return all.flatMap(arming => (this.#holds(arming) ? [arming.mac] : [])).sort();
   }
 
   /** Names of the machines that are armed now, and on which the book's steps are to be run afterwards. */
   async announced(): Promise<string[]> {
     const all = await this.#all('armed');
-    return all.flatMap(arming => (arming.joins && !hasEnded(arming) ? [arming.name] : [])).sort();
+    return all.flatMap(arming => (arming.joins && this.#holds(arming) ? [arming.name] : [])).sort();
   }
 
   /** Names of the machines that have received their config, and on which the book's steps are to be run now. */
   async joining(): Promise<string[]> {
-    return (await this.#all('handed')).flatMap(({ name, joins }) => (joins ? [name] : [])).sort();
+    const all = await this.#all('handed');
+    return all.flatMap(arming => (arming.joins && this.#isPlanned(arming, WHO) ? [arming.name] : [])).sort();
   }
 
   /** Nothing is left to do on the machine without being asked. */
@@ -89,7 +97,7 @@ export class Armings {
   async claim(macs: string[], from: string): Promise<Claim> {
     for (const mac of macs) {
       const armed = await this.#read('armed', mac);
-      if (armed) return judge(armed, from);
+      if (armed) return judge(armed, from, this.#isPlanned(armed, WHAT));
       const handed = await this.#read('handed', mac);
       if (handed) {
         const reason = `${handed.name} has already received its config. To install it again: kfs install arm ${handed.name}`;
@@ -122,6 +130,14 @@ export class Armings {
     );
   }
 
+  #holds(arming: Arming): boolean {
+    return !hasEnded(arming) && this.#isPlanned(arming, WHAT);
+  }
+
+  #isPlanned(arming: Arming, fields: readonly (keyof InstallMachine)[]): boolean {
+    return this.#planned?.().some(machine => fields.every(field => machine[field] === arming[field])) ?? true;
+  }
+
   async #all(kind: 'armed' | 'handed'): Promise<Arming[]> {
     const files = await readdir(join(this.#folder, kind)).catch(() => []);
     const macs = files
@@ -147,11 +163,13 @@ const hasEnded = ({ until }: Arming): boolean => Date.parse(until) < Date.now();
  * The router gives each machine its own address: who asks from another is not it, or could not be reached later, unless
  * the config contains the address.
  */
-function judge(arming: Arming, from: string): Claim {
+function judge(arming: Arming, from: string, isPlanned: boolean): Claim {
   const { name, address, own, until } = arming;
   const refused = (reason: string): Claim => ({ status: 403, machine: name, reason });
   if (hasEnded(arming))
     return refused(`${name} was armed only until ${until}. Arm it again: kfs install arm ${name}`);
+  if (!isPlanned)
+    return refused(`the plan has changed since ${name} was armed. Arm it again: kfs install arm ${name}`);
   if (from !== address && !own)
     return refused(`${name} must have the address ${address}, not ${from}. Correct the static lease.`);
   return { arming };

@@ -79,7 +79,8 @@ function wordsOf(command: Command): string[] {
   return [command.name(), ...command.args, ...options];
 }
 
-const armings = ({ configs }: InstallContext): Armings => new Armings(folderOf(configs));
+const armings = ({ configs, household }: InstallContext): Armings =>
+  new Armings(folderOf(configs), household.machines);
 const welcomes = ({ configs }: InstallContext): Welcomes => new Welcomes(folderOf(configs));
 
 function machineOf({ machines }: InstallContext, name: string): InstallMachine {
@@ -256,6 +257,7 @@ async function serve(where: InstallContext, flags: ServeFlags): Promise<void> {
   const asked = new Promise(done => onInterrupt(done));
   const server = await serveInstall({
     folder: folderOf(where.configs),
+    planned: where.household.machines,
     configs,
     mirror,
     tls,

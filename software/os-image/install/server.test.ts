@@ -34,6 +34,7 @@ async function workstation(t: TestContext) {
   const heard: Asked[] = [];
   const options = {
     folder: at('os', 'install'),
+    planned: () => [N1],
     configs: at('os'),
     mirror: { folder: at('mirror'), url: 'http://10.77.0.2:8080' },
     tls: { certificate: join(pki, 'workstation/server.crt'), key: join(pki, 'workstation/server.key') },
@@ -50,7 +51,7 @@ async function workstation(t: TestContext) {
     ]);
     return { status: Number(stdout.slice(-3)), text: stdout.slice(0, -3) };
   };
-  return { armings: new Armings(options.folder), curl, server, heard, options, at, pki };
+  return { armings: new Armings(options.folder, options.planned), curl, server, heard, options, at, pki };
 }
 
 test('an armed machine is given its job once; the second request is refused and remembered', async t => {
@@ -107,6 +108,22 @@ test('who is not armed, not any more, or somewhere else gets nothing', async t =
   assert.equal(other.status, 403);
 });
 
+test('what was armed before the plan was corrected gets nothing, and no answer from the network', async t => {
+  const { armings, curl } = await workstation(t);
+  for (const wrong of [
+    { disk: '/dev/sdz' },
+    { erase: !N1.erase },
+    { name: 'n4' },
+    { mac: '52:54:00:77:00:99' },
+  ]) {
+    const { mac } = await armings.arm({ ...N1, ...wrong }, soon(), true);
+    const { status, text } = await curl(mac);
+    assert.equal(status, 403);
+    assert.match(text, /^the plan has changed since n\d was armed\. Arm it again/);
+    assert.deepEqual([await armings.expected(), await armings.announced()], [[], []]);
+  }
+});
+
 test('a machine that gets its own address with its config may ask from any other', async t => {
   const { armings, curl } = await workstation(t);
   const own = { address: '10.77.0.11/24', router: '10.77.0.1', dns: ['10.77.0.1'] };
@@ -127,7 +144,8 @@ test('to arm a machine again after its config was handed out is to allow one mor
 });
 
 test('what is missing on the workstation does not spend the arming', async t => {
-  const { armings, curl, at } = await workstation(t);
+  const { armings, curl, at, options } = await workstation(t);
+  options.planned = () => [{ ...N1, name: 'n2' }];
   const machine = { ...N1, name: 'n2' };
   await armings.arm(machine, soon());
   const { status, text } = await curl(N1.mac);

@@ -15,13 +15,15 @@ import { KfsError } from '../../../runner/errors.ts';
 import { listen } from '../../listen.ts';
 import { jobLines } from '../job.ts';
 import { IMAGE_PATH } from '../place.ts';
-import { type Arming, Armings } from './arming.ts';
+import { type Arming, Armings, type InstallMachine } from './arming.ts';
 import { withOwnAddress } from './own-address.ts';
 import { type Asked, Requests } from './requests.ts';
 
 export interface InstallServerOptions {
   /** Folder of the armings, and of what is remembered of requests. */
   folder: string;
+  /** The plan's machines, as they are now. */
+  planned(): InstallMachine[];
   /** Folder of `<machine>.ign`. */
   configs: string;
   /** The mirror's folder, for digest and size of the image, and its URL, where the machine fetches it. */
@@ -107,7 +109,7 @@ async function remember(
 //#region decide
 /** Everything is read before the arming is spent: what is missing here is no reason to arm again. */
 async function decide(options: InstallServerOptions, macs: string[], from: string): Promise<Reply> {
-  const armings = new Armings(options.folder);
+  const armings = new Armings(options.folder, options.planned);
   const claim = await armings.claim(macs, from);
   if (!('arming' in claim)) return refusal(claim.status, claim.reason, claim.machine);
   const { arming } = claim;

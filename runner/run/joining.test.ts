@@ -92,6 +92,18 @@ test('beside a new machine, one that comes back with a blank disk gets everythin
     assert.ok(cells.includes(cell), cell);
 });
 
+test('a machine that comes back gets a valid token, although the plan is the same', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const four = testPlan(ALL, ALL, ALL, WORKER);
+  const blank = { type: 'machine.seen', at: 0, machine: 'n4', identity: 'blank', bootId: '' } as const;
+  // Also in a cluster from an edition that didn't have the step.
+  for (const except of [[], ['node-token-again']]) {
+    const at = cluster(manifest, four, four, except, [blank], { n4: 'former' });
+    assert.ok(told(joining(at, ['n4'])()).includes('node-token-again n4'));
+    assert.deepEqual(at.cells().unproven(at.book.step('node-approver')!, 'n1'), []);
+  }
+});
+
 test('a new machine with the name of one that was taken out is as new to the others', async () => {
   const manifest = await compileBook(CHECKOUT);
   const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, WORKER)];
@@ -207,5 +219,8 @@ test('a machine that joins a cluster after its drills is not made to fail', asyn
   const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, ['control', 'node'])];
   const events = new Set(manifest.steps.flatMap(({ id, kind }) => (kind === 'event' ? [id] : [])));
   const cells = joining(cluster(manifest, three, four), ['n4'])();
-  assert.deepEqual(told(cells.filter(({ step }) => events.has(step))), ['os-reboot n4']);
+  assert.deepEqual(told(cells.filter(({ step }) => events.has(step))), [
+    'os-reboot n4',
+    'node-token-again n4',
+  ]);
 });

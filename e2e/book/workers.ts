@@ -2,27 +2,13 @@
  * Slow: machines that only store data and run pods join a cluster of one. That leaves them most of the host's processors,
  * so these suites give the times in the chapter Zero touch.
  */
-import { execFile } from 'node:child_process';
-import { join } from 'node:path';
-import { promisify } from 'node:util';
-import type { Counts, Suite } from '../../runner/cli/test/suite.ts';
-import { statePaths } from '../../runner/state.ts';
-import { succeeds, sumOf } from './book-run.ts';
+import type { Suite } from '../../runner/cli/test/suite.ts';
+import { succeeds } from './book-run.ts';
 import { onCluster } from './cluster.ts';
 import { addMachines, joinWithRunner } from './power-on.ts';
+import { replace } from './replace.ts';
 
 const WORKER = 'roles=storage+node';
-
-/** Deletes the token for new nodes, as the cluster does a day after the last one has joined. */
-async function expireToken(state: string): Promise<Counts> {
-  const tokens = [
-    'secrets',
-    '--namespace=kube-system',
-    '--field-selector=type=bootstrap.kubernetes.io/token',
-  ];
-  await promisify(execFile)(join(statePaths(state).bin, 'kubectl'), ['delete', ...tokens]);
-  return sumOf();
-}
 
 export const workersSuite: Suite = {
   name: 'workers',
@@ -34,10 +20,7 @@ export const workersSuite: Suite = {
     () => joinWithRunner(state, ['n2'], signal),
     () => addMachines(state, [WORKER, WORKER, WORKER], [], signal),
     () => joinWithRunner(state, ['n3', 'n4', 'n5'], signal),
-    () => succeeds(state, ['lab', 'power', 'n5', 'cut'], signal),
-    () => expireToken(state),
-    () => succeeds(state, ['lab', 'wipe', 'n5'], signal),
-    () => joinWithRunner(state, ['n5'], signal),
+    () => replace(state, 'n5', signal),
     () => succeeds(state, ['lab', 'power', 'n5', 'cut'], signal),
     () => succeeds(state, ['plan', 'remove', 'n5'], signal),
   ]),

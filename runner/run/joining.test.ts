@@ -104,6 +104,22 @@ test('a machine that comes back gets a valid token, although the plan is the sam
   }
 });
 
+test('a blank first machine joins the others, without the experiments, and waits for nothing that is left out', async () => {
+  const three = testPlan(ALL, ALL, ALL);
+  const blank = { type: 'machine.seen', at: 0, machine: 'n1', identity: 'blank', bootId: '' } as const;
+  const at = cluster(await compileBook(CHECKOUT), three, three, [], [blank], { n1: 'former' });
+  const refs = joining(at, ['n1'])();
+  const cells = told(refs);
+  for (const step of ['etcd-first-again', 'ceph-first-again', 'control-first-again', 'storage-block-image'])
+    assert.ok(cells.includes(`${step} n1`), step);
+  for (const step of ['node-reboot', 'storage-more-by-hand']) assert.ok(!cells.includes(`${step} n1`), step);
+  const needed = told(refs.flatMap(({ step, subject }) => at.cells().unproven(at.book.step(step)!, subject)));
+  assert.deepEqual(
+    needed.filter(cell => !cells.includes(cell)),
+    [],
+  );
+});
+
 test('a new machine with the name of one that was taken out is as new to the others', async () => {
   const manifest = await compileBook(CHECKOUT);
   const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, WORKER)];

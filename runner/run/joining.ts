@@ -60,7 +60,7 @@ export function joining(
         // What was begun for the new machine and failed is no longer stale, but still left.
         return changed(ref) || (wasDone(ref) && UNFINISHED.has(cells.cell(ref)?.status ?? ''));
       }
-      if (cells.cell(ref)?.status === 'done' || isDrill(step, steps)) return false;
+      if (cells.cell(ref)?.status === 'done' || isDrill(step, steps) || isLesson(step)) return false;
       const others = (id: string) => core.book.subjects(id).filter(subject => !names.includes(subject));
       const doneForOthers = (id: string) => others(id).some(subject => wasDone({ step: id, subject }));
       if (doneForOthers(step.id)) return true;
@@ -110,5 +110,9 @@ const asksForAll = ({ kind, variables }: Step): boolean =>
 const isDrill = ({ kind, page }: Step, steps: Step[]): boolean =>
   kind === 'event' &&
   steps.some(other => other.page === page && other.kind === 'event' && other.handsMs !== undefined);
+
+/** What the reader has looked at or tried on the first machine. A replacement for it is complete without that. */
+const isLesson = ({ kind, on, for: role, several }: Step): boolean =>
+  (role ?? on) === 'first' && (kind === 'show' || (kind === 'event' && !several));
 
 const keyOf = ({ step, subject }: CellRef): string => `${step} ${subject}`;

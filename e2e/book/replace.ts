@@ -1,0 +1,27 @@
+/** A machine dies long after it has joined, and a blank one takes its name. */
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import type { Counts } from '../../runner/cli/test/suite.ts';
+import { statePaths } from '../../runner/state.ts';
+import { inTurn, succeeds, sumOf } from './book-run.ts';
+import { joinWithRunner } from './power-on.ts';
+
+export const replace = (state: string, name: string, signal: AbortSignal): Promise<Counts> =>
+  inTurn([
+    () => expireToken(state),
+    () => succeeds(state, ['lab', 'power', name, 'cut'], signal),
+    () => succeeds(state, ['lab', 'wipe', name], signal),
+    () => joinWithRunner(state, [name], signal),
+  ]);
+
+/** Deletes the token for new nodes, as the cluster does a day after the last one has joined. */
+async function expireToken(state: string): Promise<Counts> {
+  const tokens = [
+    'secrets',
+    '--namespace=kube-system',
+    '--field-selector=type=bootstrap.kubernetes.io/token',
+  ];
+  await promisify(execFile)(join(statePaths(state).bin, 'kubectl'), ['delete', ...tokens]);
+  return sumOf();
+}

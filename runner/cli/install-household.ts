@@ -3,7 +3,7 @@ import type { Household } from '../../software/os-image/welcome/describer.ts';
 import { loadPlan } from '../plan/load.ts';
 import type { Globals } from './context.ts';
 import { machinesOf, ownAddressOf } from './install-job.ts';
-import { makeConfigs } from './join/configs.ts';
+import { isConfigOutdated, makeConfigs } from './join/configs.ts';
 import { joinPlan } from './join-plan.ts';
 import { openRunner } from './open.ts';
 
@@ -21,6 +21,7 @@ export function householdOf(at: Globals): Household {
       const runner = await openRunner(at);
       await makeConfigs(runner, [name]).finally(() => runner.close());
     },
+    isOutdated: machine => isConfigOutdated(paths, machine),
     ownAddress: ({ name }) => {
       const plan = loadPlan(paths.plan);
       return ownAddressOf(plan, plan.machines.find(machine => machine.name === name)!);

@@ -6,9 +6,9 @@ import { makeConfigs } from './configs.ts';
 
 test('a machine that comes back under its former name gets a new config, although nothing is left to do', async () => {
   const runner = new MemoryRunner(memoryManifest([memoryStep('trust-ssh'), memoryStep('os-config')]));
-  const ran: Selection[] = [];
-  runner.series = async selection => {
-    ran.push(selection);
+  const ran: (Selection & { mode: string })[] = [];
+  runner.series = async (selection, { mode }) => {
+    ran.push({ ...selection, mode });
     return selection.cells!.map(
       (cell): RunResult => ({ ...cell, run: 'run-1', outcome: 'done', reason: '', durationMs: 1 }),
     );
@@ -17,7 +17,7 @@ test('a machine that comes back under its former name gets a new config, althoug
   runner.joining = () => () => left.shift() ?? [];
   await makeConfigs(runner, ['n4', 'n5']);
   assert.deepEqual(ran, [
-    { what: [], cells: [{ step: 'os-config', subject: 'n4' }] },
-    { what: ['os-config'], cells: [{ step: 'os-config', subject: 'n5' }] },
+    { what: [], cells: [{ step: 'os-config', subject: 'n4' }], mode: 'run' },
+    { what: ['os-config'], cells: [{ step: 'os-config', subject: 'n5' }], mode: 'force' },
   ]);
 });

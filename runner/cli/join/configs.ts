@@ -1,8 +1,12 @@
-/** Makes the configs of machines that nobody described: what the book has for them, up to their config. */
+/** Makes the configs of new machines: what the book has for them, up to their config. */
+import type { InstallMachine } from '../../../software/os-image/install/arming.ts';
 import { KfsError } from '../../errors.ts';
 import { isGood } from '../../events.ts';
+import { readJournal } from '../../journal/read-journal.ts';
+import { History } from '../../run/history.ts';
 import type { Runner } from '../../run/runner.ts';
 import type { CellRef } from '../../run/subjects.ts';
+import type { StatePaths } from '../../state.ts';
 import { inRounds } from '../rounds.ts';
 
 const CONFIG = 'os-config';
@@ -16,15 +20,30 @@ export async function makeConfigs(runner: Runner, names: string[]): Promise<void
   const needed = new Set(steps.slice(0, last + 1).map(({ id }) => id));
   const left = runner.joining(names);
   const made = new Set<string>();
-  const run = async (cells: CellRef[], what: string[] = []) => {
-    const results = await runner.series({ what, cells }, { by: 'join', mode: 'run', unattended: true });
+  const run = async (cells: CellRef[], what: string[] = [], mode: 'run' | 'force' = 'run') => {
+    const results = await runner.series({ what, cells }, { by: 'join', mode, unattended: true });
     const bad = results.find(({ outcome }) => !isGood(outcome));
     if (bad) throw new KfsError('refused', `\`${bad.step}\` for ${bad.subject}: ${bad.reason}`);
-    for (const { step, subject } of results) if (step === CONFIG) made.add(subject);
+    for (const { step, subject, outcome } of results)
+      if (step === CONFIG && outcome === 'done') made.add(subject);
     return true;
   };
   await inRounds(() => left().filter(({ step }) => needed.has(step)), run);
   // The same machine may come back under the name that it had, and waits for a config that is newer than its request.
+  // The step's check also passes with the former config.
   const others = names.filter(name => !made.has(name)).map(subject => ({ step: CONFIG, subject }));
-  if (others.length > 0) await run(others, [CONFIG]);
+  if (others.length > 0) await run(others, [CONFIG], 'force');
+}
+
+/** Whether the book last made this name's config for another network card, system disk, or address. */
+export function isConfigOutdated(paths: StatePaths, { name, mac, disk, address }: InstallMachine): boolean {
+  const journal = readJournal(paths);
+  try {
+    const entries = new History(journal.events()).entries(CONFIG, name);
+    const then = entries.findLast(({ run }) => run?.finished?.outcome === 'done')?.run?.started.inputs ?? {};
+    const now = { KFS_MAC: mac, KFS_DISK: disk, KFS_ADDRESS: address };
+    return Object.entries(now).some(([variable, value]) => (then[variable] ?? value) !== value);
+  } finally {
+    journal.close();
+  }
 }

@@ -157,15 +157,16 @@ const minutes = (text: string): number => {
 /** What is missing is said here, and not to a machine that stands in the cellar. A new machine has no config yet. */
 async function makeReady(
   { configs, mirror, household, json }: InstallContext,
-  { name }: InstallMachine,
+  machine: InstallMachine,
 ): Promise<void> {
+  const { name } = machine;
   if (!existsSync(join(mirror.folder, IMAGE_PATH, 'os.raw.zst'))) {
     throw new KfsError('image-failed', "the mirror doesn't contain the operating system's image", {
       next: 'kfs image build',
     });
   }
   const config = join(configs, `${name}.ign`);
-  if (existsSync(config)) return;
+  if (existsSync(config) && !household.isOutdated(machine)) return;
   if (!json) process.stdout.write(`creating the config of ${name}\n`);
   await household.prepare(name);
   if (!existsSync(config)) {

@@ -23,6 +23,8 @@ export interface Household {
   enroll(machine: Chosen & { mac: string }): InstallMachine;
   /** Makes the machine's config; rejects when it can't, and then somebody else may. */
   prepare(name: string): Promise<void>;
+  /** Whether its config was made for other hardware. */
+  isOutdated(machine: InstallMachine): boolean;
   /** For a machine for which the router has another address. */
   ownAddress(machine: InstallMachine): OwnAddress;
 }

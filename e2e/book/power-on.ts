@@ -14,7 +14,7 @@ import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { inTurn, succeeds, sumOf } from './book-run.ts';
 
 /** What a machine has reached when the check of this step has passed. */
-const REACHED = { 'os-install': 'installed', 'ceph-osd': 'disk in use', 'node-kubelet': 'Ready' };
+const REACHED = { 'os-first-contact': 'installed', 'ceph-osd': 'disk in use', 'node-kubelet': 'Ready' };
 
 /** A machine that can't join is tried again and again. */
 export const JOIN_LIMIT_MS = 90 * 60_000;

@@ -10,7 +10,7 @@ import { addMachines, joinWithRunner } from './power-on.ts';
 import { replace } from './replace.ts';
 
 /** What the cluster needs before it can install machines by itself, without the drills. */
-const GROWN = 'scale-where';
+const GROWN = ['--from', 'scale-nodes', '--to', 'scale-where'];
 const AWAY = 'away-services';
 
 export const joiningSuite: Suite = {
@@ -21,7 +21,7 @@ export const joiningSuite: Suite = {
   run: onCluster('joining', (state, { signal }) => [
     () => addMachines(state, ['2'], [], signal),
     () => joinWithRunner(state, ['n2', 'n3'], signal),
-    () => runBook(state, ['--to', GROWN], signal),
+    () => runBook(state, GROWN, signal),
     () => replace(state, 'n1', signal),
     () => runBook(state, [AWAY], signal),
     () => addMachines(state, ['2'], [], signal),

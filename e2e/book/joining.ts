@@ -16,7 +16,7 @@ const AWAY = 'away-services';
 export const joiningSuite: Suite = {
   name: 'joining',
   full: true,
-  minutes: 140,
+  minutes: 110,
   about: 'blank machines join by themselves, three with the runner and two while the workstation is off',
   run: onCluster('joining', (state, { signal }) => [
     () => addMachines(state, ['2'], [], signal),

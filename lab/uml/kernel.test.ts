@@ -1,10 +1,14 @@
 /** What the patches promise, tried by small programs on a machine. */
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import { ensureBuilder } from '../../software/builder/builder.ts';
 import type { Lab } from '../lab.ts';
+import { insideLabArgv } from '../ssh.ts';
 import { withOneMachine } from '../testing/one-machine.ts';
 import { noLab, sshTo } from '../testing/support.ts';
 
@@ -39,5 +43,19 @@ describe("the lab's kernel", { skip: noLab, timeout: 3_600_000 }, () => {
 
   test("a program reads the kernel's time without a system call, also while the clock is corrected", async () => {
     assert.equal(await trial('clock'), 'right');
+  });
+
+  test('a machine sends again after the host has refused some of its packets', async () => {
+    const setTap = async (state: string) => {
+      const [program, ...words] = insideLabArgv(await lab.insidePid(), ['ip', 'link', 'set', 'tap0', state]);
+      await promisify(execFile)(program!, words);
+    };
+    const sending = 'for n in $(seq 50); do echo >/dev/udp/10.77.0.1/9; sleep 0.2; done';
+    await sshTo(lab, image, 'n1', `setsid --fork bash -c '${sending}' >/dev/null 2>&1`);
+    await setTap('down');
+    await sleep(2000);
+    await setTap('up');
+    const dropped = await sshTo(lab, image, 'n1', 'cat /sys/class/net/*/statistics/tx_dropped');
+    assert.match(dropped, /[1-9]/);
   });
 });

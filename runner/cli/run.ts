@@ -81,7 +81,7 @@ export function register(program: Command): void {
     .option('--from <name>', 'start with this step or chapter')
     .option('--to <name>', 'end after this step or chapter')
     .option('--on <machine...>', 'run steps only for these machines (or workstation)')
-    .option('--stale', 'run only stale steps')
+    .option('--stale', 'run only stale steps, and new ones that they need')
     .option('--force', 'also run steps that are already proven')
     .option('--keep-going', "after a failure, continue with steps that don't depend on the failed one")
     .addOption(

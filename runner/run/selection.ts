@@ -18,19 +18,34 @@ export interface Planned {
 export function expand(book: Book, cells: Cells, selection: Selection): Planned[] {
   const steps = chosenSteps(book.manifest, selection);
   const named = new Set(selection.what);
+  const outdated = selection.stale ? staleAndNew(book, cells) : undefined;
   const planned = steps.map(step => ({
     step,
-    subjects: book.subjects(step.id).filter(subject => wanted(cells, selection, step, subject)),
+    subjects: book
+      .subjects(step.id)
+      .filter(
+        subject => wanted(selection, step, subject) && (outdated?.has(`${step.id} ${subject}`) ?? true),
+      ),
     named: named.has(step.id),
   }));
   return withoutSpares(cells, planned, ofLab(book.plan)).filter(({ subjects }) => subjects.length > 0);
 }
 
-function wanted(cells: Cells, selection: Selection, step: Step, subject: string): boolean {
+function wanted(selection: Selection, step: Step, subject: string): boolean {
   if (selection.subjects && !selection.subjects.includes(subject)) return false;
   const isMeant = (each: CellRef) => each.step === step.id && each.subject === subject;
-  if (selection.cells && !selection.cells.some(isMeant)) return false;
-  return !selection.stale || cells.cell({ step: step.id, subject })?.status === 'stale';
+  return selection.cells?.some(isMeant) ?? true;
+}
+
+/** The stale cells, and the steps that a newer edition has put above them. Never the steps of another machine. */
+function staleAndNew(book: Book, cells: Cells): Set<string> {
+  const stale = cells.all().filter(({ status }) => status === 'stale');
+  const added = stale.flatMap(({ step, subject }) =>
+    cells
+      .unproven(book.step(step)!, subject)
+      .filter(need => [subject, 'workstation'].includes(need.subject) && cells.cell(need)?.status === 'todo'),
+  );
+  return new Set([...stale, ...added].map(({ step, subject }) => `${step} ${subject}`));
 }
 
 /**

@@ -122,6 +122,14 @@ test('only what is stale is run when that is asked, with what stands on it', asy
   assert.deepEqual(said(await series(desk, { stale: true })), []);
 });
 
+test('a new step runs with the stale ones if they need it, and not otherwise', async t => {
+  const desk = await openDesk(t, { manifest: testBook({ a: chapter('one', 'two') }) });
+  await series(desk);
+  const changed = { 'step:two': { ...make('two'), text: 'echo two again >>log\n' } };
+  desk.runner.setManifest(testBook({ a: { ...chapter('one', 'above'), ...changed, ...chapter('below') } }));
+  assert.deepEqual(said(await series(desk, { stale: true })), ['above done', 'two done']);
+});
+
 test('of alternatives one is run: the named, else the proven, else the first that we ran ourselves', async t => {
   const words = (name: string, more = {}) => ({
     [`step:${name}`]: { ...make(name), either: 'get', ...more },

@@ -88,7 +88,7 @@ function stillWanted(
   subject: string,
 ): boolean {
   const ref = { step: step.id, subject };
-  if (selection.stale) return core.cells().cell(ref)?.status === 'stale';
+  if (selection.stale) return ['stale', 'todo'].includes(core.cells().cell(ref)?.status ?? '');
   if (options.mode !== 'check') return true;
   const wasDone = latest(core.cells().folded(ref)) !== undefined;
   if (!step.check && step.kind !== 'gate') return false;

@@ -24,6 +24,7 @@ const MUST_KNOW = [
   'ceph-conf n1',
   'ceph-alone n1',
   'ceph-settings n1',
+  'ceph-command workstation',
   'ceph-read-lease n1',
   'control-kubectl workstation',
   'node-token workstation',

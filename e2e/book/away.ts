@@ -1,10 +1,17 @@
-/** Blank machines that join while no runner works on the workstation: nobody does more than press their buttons. */
-import { spawnSync } from 'node:child_process';
+/**
+ * Blank machines that join while no runner works on the workstation, and while one of the cluster's machines is off: nobody
+ * does more than press their buttons.
+ */
+import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { untilServed } from '../../runner/cli/away/in-cluster.ts';
 import { CHECKOUT } from '../../runner/cli/context.ts';
 import type { Counts } from '../../runner/cli/test/suite.ts';
 import { duration } from '../../runner/duration.ts';
+import { statePaths } from '../../runner/state.ts';
+import { asRoot } from './as-root.ts';
 import { inTurn, succeeds, sumOf } from './book-run.ts';
 import { JOIN_LIMIT_MS, timedFromPowerOn } from './power-on.ts';
 
@@ -12,12 +19,14 @@ const LOOK_MS = 30_000;
 
 interface Status {
   machines: { name: string; handed?: { joins?: boolean } }[];
+  postponed: { subject: string }[];
 }
 
-/** Both are in the lab; the plan has the first, and the second describes itself. */
+/** Both are in the lab; the plan has the first, and the second describes itself. `off` is a control machine. */
 export async function joinWhileAway(
   state: string,
   [armed, unknown]: [string, string],
+  off: string,
   signal: AbortSignal,
 ): Promise<Counts> {
   const orders = [
@@ -25,33 +34,57 @@ export async function joinWhileAway(
     ['install', 'arm', armed, '--join'],
     ['install', 'welcome', '1', '--for', '24h'],
     ['install', 'away'],
+    ['lab', 'power', off, 'cut'],
   ];
   const away = await inTurn(orders.map(order => () => succeeds(state, order, signal)));
   if (away.failed > 0) return away;
+  // A blank machine that gets no answer from the network stays off.
+  await untilServed(statePaths(state));
   const names = [armed, unknown];
-  const joined = await timedFromPowerOn(state, names, signal, async () => {
-    const late = await waitUntilJoined(state, names, signal);
-    if (late.length > 0)
-      process.stdout.write(`${late.join(', ')} didn't join in ${duration(JOIN_LIMIT_MS)}\n`);
-    const counts = { passed: names.length - late.length, failed: late.length, skipped: 0 };
-    return sumOf(counts, await succeeds(state, ['install', 'back'], signal));
-  });
+  const haveJoined = ({ machines }: Status) =>
+    names.every(name => machines.some(one => one.name === name && one.handed?.joins === false));
+  const joined = await timedFromPowerOn(state, names, signal, () =>
+    inTurn([
+      () => until(state, `${names.join(' and ')} have joined without ${off}`, haveJoined, signal),
+      () => succeeds(state, ['lab', 'power', off, 'on'], signal),
+      () => until(state, `${off} has caught up`, ({ postponed }) => postponed.length === 0, signal),
+      () => knows(state, off, names),
+      () => succeeds(state, ['install', 'back'], signal),
+    ]),
+  );
   return sumOf(away, joined);
 }
 
-/** Resolves with those that haven't when the time is over. */
-async function waitUntilJoined(state: string, names: string[], signal: AbortSignal): Promise<string[]> {
-  let late = names;
-  for (const end = Date.now() + JOIN_LIMIT_MS; late.length > 0 && Date.now() < end && !signal.aborted; ) {
+/** One test: the cluster reports it within the time for joining. */
+async function until(
+  state: string,
+  what: string,
+  holds: (status: Status) => boolean,
+  signal: AbortSignal,
+): Promise<Counts> {
+  const begun = Date.now();
+  const asking = ['--state', state, '--json', 'install', 'status'];
+  while (Date.now() < begun + JOIN_LIMIT_MS && !signal.aborted) {
     await sleep(LOOK_MS, undefined, { signal }).catch(() => {});
-    const asked = spawnSync(join(CHECKOUT, 'kfs'), ['--state', state, '--json', 'install', 'status'], {
-      encoding: 'utf8',
-    });
     // The services move from machine to machine, so that now and then nobody answers.
-    if (asked.status !== 0) continue;
-    const { machines } = JSON.parse(asked.stdout) as Status;
-    const joined = machines.flatMap(({ name, handed }) => (handed?.joins === false ? [name] : []));
-    late = names.filter(name => !joined.includes(name));
+    const asked = await promisify(execFile)(join(CHECKOUT, 'kfs'), asking).catch(() => undefined);
+    if (asked && holds(JSON.parse(asked.stdout) as Status))
+      return counted(true, `${what}, after ${duration(Date.now() - begun)}`);
   }
-  return late;
+  return counted(false, what);
+}
+
+/** Whether a control machine would approve the certificates of these nodes. */
+async function knows(state: string, machine: string, names: string[]): Promise<Counts> {
+  const known = await asRoot(statePaths(state).sshConfig, machine, 'cat /etc/kubernetes/nodes');
+  const words = known.split(/\s+/);
+  return counted(
+    names.every(name => words.includes(name)),
+    `${machine} knows ${names.join(' and ')}`,
+  );
+}
+
+function counted(good: boolean, what: string): Counts {
+  process.stdout.write(`${good ? '✓' : '✗'} ${what}\n`);
+  return { passed: Number(good), failed: Number(!good), skipped: 0 };
 }

@@ -1,6 +1,6 @@
 /**
  * Slow: power on new machine. A second and a third join a cluster while the workstation's runner is on, and a fourth and a
- * fifth while it's off. Then nothing is left to do. At last, a blank machine replaces the first, and every check passes.
+ * fifth while it's off, and the first machine too. Then nothing is left to do. At last, a blank machine replaces the first, and every check passes.
  */
 import type { Suite } from '../../runner/cli/test/suite.ts';
 import { joinWhileAway } from './away.ts';
@@ -17,14 +17,15 @@ export const joiningSuite: Suite = {
   name: 'joining',
   full: true,
   minutes: 140,
-  about: 'blank machines join by themselves, three with the runner and two while the workstation is off',
+  about:
+    'blank machines join by themselves, two with the runner, and two while the workstation and the first machine are off',
   run: onCluster('joining', (state, { signal }) => [
     () => addMachines(state, ['2'], [], signal),
     () => joinWithRunner(state, ['n2', 'n3'], signal),
     () => runBook(state, ['--from', 'scale-nodes', '--to', GROWN], signal),
     () => runBook(state, [AWAY], signal),
     () => addMachines(state, ['2'], [], signal),
-    () => joinWhileAway(state, ['n4', 'n5'], signal),
+    () => joinWhileAway(state, ['n4', 'n5'], 'n1', signal),
     () => runBook(state, ['--to', GROWN], signal),
     () => runBook(state, ['--twice', '--to', GROWN], signal),
     () => runBook(state, [AWAY, '--twice'], signal),

@@ -14,7 +14,7 @@ import type { Step } from '../book/manifest.ts';
 import type { Cell } from '../events.ts';
 import { differing, type Folded, fold, latest, shaking } from './fold.ts';
 import { type History, identityByName } from './history.ts';
-import { type Need, needsOf } from './needs.ts';
+import { asksForAll, type Need, needsOf } from './needs.ts';
 import type { Book, CellRef } from './subjects.ts';
 
 /** Values of the variables that a step uses, for a subject. */
@@ -96,13 +96,17 @@ export class Cells {
   /**
    * The needs that are not proven yet. What was done once does not wait for machines that have joined since. What
    * stands above in the chapter and runs on other machines is met by those that have come that far, so that one that is
-   * late, or off, holds up nothing but itself; what `needs` names must be proven on all.
+   * late, or off, holds up nothing but itself; what `needs` names must be proven on all. For the same reason, a gate
+   * that waits for all machines must have passed only once before a single machine is set up.
    */
   unproven(step: Step, subject: string): CellRef[] {
     const again = latest(this.folded({ step: step.id, subject })) !== undefined;
+    const setsUpOne = subject !== 'workstation' && step.kind !== 'event';
     return needsOf(this.#sources.book, step, subject).flatMap(need => {
       const ways = again ? need.ways.map(way => this.#withoutNewcomers(way)) : need.ways;
-      const isProven = (ref: CellRef) => this.proven(ref);
+      const onceIsEnough = setsUpOne && !need.explicit && asksForAll(need.step);
+      const isProven = (ref: CellRef) =>
+        onceIsEnough ? latest(this.folded(ref)) !== undefined : this.proven(ref);
       if (ways.some(way => (need.explicit ? way.every(isProven) : way.some(isProven)))) return [];
       return (ways[0] ?? []).filter(ref => !this.proven(ref)).slice(0, 1);
     });

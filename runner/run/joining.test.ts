@@ -211,6 +211,28 @@ test('a gate that waits for all machines holds up none while another is still mi
   assert.deepEqual([isAsked('n4'), isAsked('n4', 'n5')], [false, true]);
 });
 
+for (const off of ['n1', 'n2', 'n4'])
+  test(`a worker joins while ${off} is off: no step runs there, logs in there, or waits for one that does`, async () => {
+    const [four, five] = [testPlan(ALL, ALL, ALL, WORKER), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
+    const at = cluster(await compileBook(CHECKOUT), four, five);
+    const left = joining(at, ['n5'], [off]);
+    const done = everythingDone(at.book, five);
+    for (const ref of left()) {
+      const step = at.book.step(ref.step)!;
+      assert.notEqual(ref.subject, off, step.id);
+      assert.doesNotMatch(`${step.text}${step.check?.text}`, /"\$KFS_SSH_CONFIG" "\$KFS_FIRST"/, step.id);
+      assert.deepEqual(told(at.cells().unproven(step, ref.subject)), [], step.id);
+      const start = done.findIndex(
+        ({ event }) =>
+          event.type === 'run.started' && event.step === step.id && event.subject === ref.subject,
+      );
+      for (const { seq, event } of done.slice(start, start + 2))
+        at.history.add(1e6 + seq, 'run' in event ? { ...event, run: `now-${event.run}` } : event);
+    }
+    assert.deepEqual(left(), []);
+    assert.equal(at.cells().cell({ step: 'scale-block-driver', subject: 'n5' })?.status, 'done');
+  });
+
 test('what was stale before the machine came stays stale', () => {
   const old = testPlan(ALL);
   const { steps, ...rest } = BOOK;

@@ -8,6 +8,7 @@ import type { Plan } from '../plan/plan.ts';
 import type { Core } from './core.ts';
 import { latest } from './fold.ts';
 import { identityByName } from './history.ts';
+import { asksForAll } from './needs.ts';
 import { Book, type CellRef, hostOf } from './subjects.ts';
 
 const UNFINISHED: ReadonlySet<string> = new Set(['failed', 'interrupted', 'lost']);
@@ -16,6 +17,7 @@ const UNFINISHED: ReadonlySet<string> = new Set(['failed', 'interrupted', 'lost'
 export function joining(
   core: Pick<Core, 'book' | 'cells' | 'cellsUnder' | 'history'>,
   names: string[],
+  off: string[] = [],
 ): () => CellRef[] {
   const isNew = ({ subject }: CellRef) => names.includes(subject);
   // Others on which nothing has run are as new, and have made the same steps stale.
@@ -56,7 +58,8 @@ export function joining(
       if (step.byHand) return false;
       if (!isNew(ref)) {
         // What happened once isn't repeated for others, and nobody is asked to install another one again.
-        if (step.kind === 'event' || step.handsMs !== undefined || (isLate && asksForAll(step))) return false;
+        if (step.kind === 'event' || step.handsMs !== undefined) return false;
+        if (off.includes(ref.subject) || ((isLate || off.length > 0) && asksForAll(step))) return false;
         // What was begun for the new machine and failed is no longer stale, but still left.
         return changed(ref) || (wasDone(ref) && UNFINISHED.has(cells.cell(ref)?.status ?? ''));
       }
@@ -101,10 +104,6 @@ function staleSince(core: Pick<Core, 'book' | 'cells' | 'cellsUnder'>, plan: Pla
   );
   return (ref: CellRef): boolean => core.cells().cell(ref)?.status === 'stale' && !stale.has(keyOf(ref));
 }
-
-/** Whether a gate waits for each machine of a list. */
-const asksForAll = ({ kind, variables }: Step): boolean =>
-  kind === 'gate' && variables.some(name => name.endsWith('_MACHINES'));
 
 /** An event on a page where somebody pulls the plugs of machines. An installation by hand is no event. */
 const isDrill = ({ kind, page }: Step, steps: Step[]): boolean =>

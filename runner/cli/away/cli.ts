@@ -2,7 +2,6 @@
 import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { parseSums } from '../../../software/sums.ts';
 import { KfsError } from '../../errors.ts';
@@ -15,16 +14,11 @@ import type { StatePaths } from '../../state.ts';
 import { BOOK_FOLDER, type Globals, globals } from '../context.ts';
 import { resettle } from '../kept/resettle.ts';
 import { shellWord } from '../shell-word.ts';
-import { anyControl, atAll, TARGET } from './in-cluster.ts';
+import { anyControl, atAll, TARGET, untilServed } from './in-cluster.ts';
 import { copyState, INDEX, parcels, SHARED, STATE } from './parcels.ts';
 
 /** Which machines are armed, and which have their config. */
 const ARMINGS = join('os', 'install');
-
-/** Port 69 (TFTP) is the last that opens for machines that start from the network. */
-const SERVED = 'test -n "$(ss --no-header --udp --listening --numeric \'sport = :69\')"';
-const SERVED_MS = 5 * 60_000;
-const LOOK_MS = 3000;
 
 export function register(install: Command): void {
   install
@@ -156,13 +150,4 @@ function foldIntoOneFile(journalFile: string): void {
   } finally {
     db.close();
   }
-}
-
-/** Resolves when one of the machines answers those that start from the network. */
-async function untilServed(paths: StatePaths): Promise<void> {
-  for (const limit = Date.now() + SERVED_MS; Date.now() < limit; await sleep(LOOK_MS))
-    if ((await atAll(paths, SERVED)).some(({ status }) => status === 'fulfilled')) return;
-  throw new KfsError('refused', "the cluster has your plan, but it doesn't answer new machines yet", {
-    next: "look at the log on the machine with the API's address: sudo journalctl --unit='kfs-away@*'",
-  });
 }

@@ -1,5 +1,6 @@
 /** Work on the machines with the role `control`, which all reach what the cluster was given. */
 import { dirname } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { KfsError } from '../../errors.ts';
 import { loadPlan } from '../../plan/load.ts';
 import { subjectsOf } from '../../plan/plan.ts';
@@ -16,6 +17,11 @@ const SHARED_FILES = dirname(SHARED);
 
 /** What the services there have as their environment. */
 const ENVIRONMENT = ['STANDS_IN_FOR_WORKSTATION=yes', 'HOME=/root', `XDG_CACHE_HOME=${SHARED_FILES}`];
+
+/** Port 69 (TFTP) is the last that opens for machines that start from the network. */
+const SERVED = 'test -n "$(ss --no-header --udp --listening --numeric \'sport = :69\')"';
+const SERVED_MS = 5 * 60_000;
+const LOOK_MS = 3000;
 
 /** The ssh command that runs `kfs` with the plan and the keys that the cluster was given. */
 export async function inCluster({ paths, json }: Globals, words: string[]): Promise<string[]> {
@@ -53,4 +59,13 @@ export function atAll(paths: StatePaths, script: string): Promise<PromiseSettled
   const names = subjectsOf(loadPlan(paths.plan), 'control');
   // One that is off has no services to start or to stop.
   return Promise.allSettled(names.map(name => new Remote(name, paths).run(script)));
+}
+
+/** Resolves when one of the machines answers those that start from the network. */
+export async function untilServed(paths: StatePaths): Promise<void> {
+  for (const limit = Date.now() + SERVED_MS; Date.now() < limit; await sleep(LOOK_MS))
+    if ((await atAll(paths, SERVED)).some(({ status }) => status === 'fulfilled')) return;
+  throw new KfsError('refused', "the cluster has your plan, but it doesn't answer new machines yet", {
+    next: "look at the log on the machine with the API's address: sudo journalctl --unit='kfs-away@*'",
+  });
 }

@@ -55,9 +55,9 @@ async function letJoin(at: Globals, once: boolean): Promise<number> {
     // Before the others: a machine that has just received its config is no longer among these.
     const announced = once ? await armings().announced() : [];
     const waiting = await look();
-    if (once && announced.length + countOf(waiting) === 0) return EXIT.ok;
     const due = await newcomers.due(waiting);
-    const problem = countOf(due) > 0 ? await work(at, newcomers, due, look) : told;
+    if (once && announced.length + countOf(waiting) + due.behind.length === 0) return EXIT.ok;
+    const problem = countOf(due) + due.behind.length > 0 ? await work(at, newcomers, due, look) : told;
     if (problem !== told && problem) tell(problem);
     told = problem;
     await sleep(LOOK_MS, undefined, { signal: interrupt.signal }).catch(() => {});

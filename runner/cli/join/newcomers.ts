@@ -5,6 +5,8 @@
 import { join } from 'node:path';
 import { Armings } from '../../../software/os-image/install/arming.ts';
 import { folderOf } from '../../../software/os-image/install/cli.ts';
+import { Postponed } from '../../../software/os-image/install/postponed.ts';
+import { formatError } from '../../errors.ts';
 import { isGood } from '../../events.ts';
 import { machineNamed } from '../../machine/named.ts';
 import { adviceOnBackup } from '../../pki/unsaved.ts';
@@ -12,8 +14,11 @@ import type { Runner, Selection } from '../../run/runner.ts';
 import type { CellRef } from '../../run/subjects.ts';
 import type { StatePaths } from '../../state.ts';
 import { inRounds } from '../rounds.ts';
+import { Absent } from './absent.ts';
+import type { Reach } from './answering.ts';
 import { Arrivals } from './arrivals.ts';
 import { makeConfigs } from './configs.ts';
+import { Retries } from './retries.ts';
 import type { Waiting } from './waiting.ts';
 
 export interface NewcomersOptions {
@@ -21,22 +26,25 @@ export interface NewcomersOptions {
   /** Runs a selection and shows it; resolves with whether all went well. `destroy`: machines whose disks may be used. */
   run(runner: Runner, selection: Selection, title: string, destroy: string[]): Promise<boolean>;
   tell(line: string): void;
+  /** Another way to ask whether a machine answers. */
+  reach?: Reach;
 }
-
-const AGAIN_MS = 30_000;
-const MOST_AGAIN_MS = 10 * 60_000;
 
 export class Newcomers {
   readonly #options: NewcomersOptions;
   readonly #arrivals: Arrivals;
-  readonly #failures = new Map<string, number>();
+  readonly #absent: Absent;
+  readonly #folder: string;
+  readonly #retries = new Retries();
   #preparing: Promise<void> | undefined;
   #finishing: Promise<void> | undefined;
-  #notBefore = 0;
 
   constructor(options: NewcomersOptions) {
     this.#options = options;
-    this.#arrivals = new Arrivals(name => machineNamed(name, options.paths));
+    const { paths, tell, reach = name => machineNamed(name, paths) } = options;
+    this.#folder = folderOf(join(paths.root, 'os'));
+    this.#arrivals = new Arrivals(reach);
+    this.#absent = new Absent(new Postponed(this.#folder), reach, tell);
   }
 
   get busy(): boolean {
@@ -44,15 +52,16 @@ export class Newcomers {
   }
 
   /** What can begin now; asks the machines, and needs no runner for that. */
-  async due({ unprepared, installed }: Waiting): Promise<Waiting> {
-    const later = this.#finishing !== undefined || performance.now() < this.#notBefore;
+  async due({ unprepared, installed, behind }: Waiting): Promise<Waiting> {
+    const isFree = this.#finishing === undefined;
     return {
       unprepared: this.#preparing ? [] : unprepared,
-      installed: later ? [] : await this.#arrivals.ready(installed),
+      installed: isFree && !this.#retries.mustWait ? await this.#arrivals.ready(installed) : [],
+      behind: isFree ? await this.#absent.back(behind) : [],
     };
   }
 
-  begin(runner: Runner, { unprepared, installed }: Waiting): void {
+  begin(runner: Runner, { unprepared, installed, behind }: Waiting): void {
     if (unprepared.length > 0)
       // Beside what else runs: a machine stands there and waits. What fails is tried again at the next look.
       this.#preparing ??= makeConfigs(runner, unprepared)
@@ -60,10 +69,12 @@ export class Newcomers {
         .finally(() => {
           this.#preparing = undefined;
         });
-    if (installed.length > 0)
-      this.#finishing ??= this.#finish(runner, installed).finally(() => {
-        this.#finishing = undefined;
-      });
+    if (installed.length + behind.length > 0)
+      this.#finishing ??= this.#work(runner, behind, installed)
+        .catch(error => this.#options.tell(`${formatError(error)}\n${this.#retries.failed('')}`))
+        .finally(() => {
+          this.#finishing = undefined;
+        });
   }
 
   /** Resolves when nothing is at work any more. */
@@ -71,27 +82,34 @@ export class Newcomers {
     await Promise.allSettled([this.#preparing, this.#finishing]);
   }
 
+  async #work(runner: Runner, behind: string[], installed: string[]): Promise<void> {
+    if (behind.length > 0)
+      await this.#absent.catchUp(runner, behind, this.#running(runner, `back: ${behind.join(', ')}`, []));
+    if (installed.length > 0) await this.#finish(runner, installed);
+  }
+
+  #running(runner: Runner, title: string, destroy: string[]): (cells: CellRef[]) => Promise<boolean> {
+    return cells => this.#options.run(runner, { what: [], cells }, title, destroy).catch(() => false);
+  }
+
   async #finish(runner: Runner, names: string[]): Promise<void> {
-    const { paths, run, tell } = this.#options;
+    const { paths, tell } = this.#options;
     const title = names.length > 1 ? `new machines: ${names.join(', ')}` : `new machine: ${names[0]}`;
-    const left = runner.joining(names);
-    const atFirst = left();
-    const outdated = staleBefore(runner, atFirst);
+    const atFirst = runner.joining(names)();
+    const others = runner.plan()?.machines.flatMap(({ name }) => (names.includes(name) ? [] : [name])) ?? [];
+    const off = await this.#absent.excuse(others, atFirst);
+    const outdated = staleBefore(runner, atFirst, off);
     const good =
       (await areInstalled(runner, names, atFirst)) &&
-      (await inRounds(left, cells => run(runner, { what: [], cells }, title, names).catch(() => false)));
+      (await inRounds(runner.joining(names, off), this.#running(runner, title, names)));
     if (good) {
-      for (const name of names) await new Armings(folderOf(join(paths.root, 'os'))).joined(name);
+      for (const name of names) await new Armings(this.#folder).joined(name);
       tell(`${names.join(', ')} ${names.length > 1 ? 'have' : 'has'} joined the cluster`);
       const advice = adviceOnBackup(paths);
       if (advice) tell(advice);
       return;
     }
-    const failures = (this.#failures.get(title) ?? 0) + 1;
-    this.#failures.set(title, failures);
-    const pause = Math.min(MOST_AGAIN_MS, AGAIN_MS * 2 ** (failures - 1));
-    this.#notBefore = performance.now() + pause;
-    tell(`${names.join(', ')} couldn't join yet. The next try is in ${Math.round(pause / 1000)} s.`);
+    tell(`${names.join(', ')} couldn't join yet. ${this.#retries.failed(title)}`);
     if (outdated > 0)
       tell(
         `The cluster isn't up to date: ${outdated} finished ${outdated > 1 ? 'steps are' : 'step is'} stale, and steps for new machines may need them. Run them first: \`kfs run --stale\``,
@@ -100,10 +118,12 @@ export class Newcomers {
 }
 
 /** How many steps were stale before there were new machines, because of a newer edition of the book, for example. */
-function staleBefore(runner: Runner, left: CellRef[]): number {
+function staleBefore(runner: Runner, left: CellRef[], off: string[]): number {
   const isLeft = new Set(left.map(({ step, subject }) => `${step} ${subject}`));
+  const gates = new Set(runner.manifest().steps.flatMap(({ id, kind }) => (kind === 'gate' ? [id] : [])));
   return runner
     .cells()
+    .filter(({ step, subject }) => !gates.has(step) && !off.includes(subject))
     .filter(({ step, subject, status }) => status === 'stale' && !isLeft.has(`${step} ${subject}`)).length;
 }
 

@@ -1,6 +1,7 @@
 /** Which machines of the plan are on their way into the cluster, as the files of `kfs install serve` tell. */
 import { Armings } from '../../../software/os-image/install/arming.ts';
 import { folderOf } from '../../../software/os-image/install/cli.ts';
+import { Postponed } from '../../../software/os-image/install/postponed.ts';
 import { hasConfig } from '../../../software/os-image/welcome/describer.ts';
 import { Welcomes } from '../../../software/os-image/welcome/welcome.ts';
 import type { Plan } from '../../plan/plan.ts';
@@ -11,6 +12,8 @@ export interface Waiting {
   unprepared: string[];
   /** They have their config, and the book's steps are to be run on them. */
   installed: string[];
+  /** They were off while others joined, and have steps to catch up on. */
+  behind: string[];
 }
 
 export async function waitingMachines(configs: string, plan: Plan | null): Promise<Waiting> {
@@ -23,5 +26,6 @@ export async function waitingMachines(configs: string, plan: Plan | null): Promi
     const since = joining[mac];
     if (since && !(await hasConfig(configs, name, since))) unprepared.push(name);
   }
-  return { unprepared, installed };
+  const postponed = await new Postponed(folder).of(machines.map(({ name }) => name));
+  return { unprepared, installed, behind: [...new Set(postponed.map(({ subject }) => subject))] };
 }

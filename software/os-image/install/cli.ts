@@ -16,6 +16,7 @@ import { describer, type Household } from '../welcome/describer.ts';
 import { Welcomes } from '../welcome/welcome.ts';
 import { type Arming, Armings, type InstallMachine } from './arming.ts';
 import { areMade, BOOT_PARTS, installArguments, makeBootFiles } from './boot-files.ts';
+import { Postponed } from './postponed.ts';
 import { type Asked, Requests } from './requests.ts';
 import { serveInstall } from './server.ts';
 
@@ -198,7 +199,10 @@ async function printStatus(where: InstallContext): Promise<void> {
     return `${name}  ${mac}  ${state}`;
   });
   if (welcome.left > 0) lines.push(`${welcome.left} unknown machines may join until ${welcome.until}`);
-  print(where.json, { machines, welcome, requests }, [...lines, ...requests.map(told)]);
+  const postponed = await new Postponed(folderOf(where.configs)).of(machines.map(({ name }) => name));
+  for (const { step, subject } of postponed)
+    lines.push(`${step} runs on ${subject} when that machine is back`);
+  print(where.json, { machines, welcome, requests, postponed }, [...lines, ...requests.map(told)]);
 }
 
 function progressOf({ joins }: Arming): string {

@@ -1,0 +1,50 @@
+/** Steps for machines that were off while others joined, kept in a file until those machines are back. */
+import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+
+export interface PostponedStep {
+  step: string;
+  /** The machine that was off. */
+  subject: string;
+}
+
+export class Postponed {
+  readonly #folder: string;
+  readonly #file: string;
+
+  constructor(folder: string) {
+    this.#folder = folder;
+    this.#file = join(folder, 'postponed.json');
+  }
+
+  /** Those of these machines. One that has left the plan doesn't come back. */
+  async of(machines: string[]): Promise<PostponedStep[]> {
+    return (await this.#read()).filter(({ subject }) => machines.includes(subject));
+  }
+
+  async add(steps: PostponedStep[]): Promise<void> {
+    if (steps.length === 0) return;
+    const others = (await this.#read()).filter(
+      old => !steps.some(({ step, subject }) => step === old.step && subject === old.subject),
+    );
+    await this.#write([...others, ...steps]);
+  }
+
+  async forget(machines: string[]): Promise<void> {
+    await this.#write((await this.#read()).filter(({ subject }) => !machines.includes(subject)));
+  }
+
+  async #read(): Promise<PostponedStep[]> {
+    const text = await readFile(this.#file, 'utf8').catch((error: NodeJS.ErrnoException) => {
+      if (error.code === 'ENOENT') return '[]';
+      throw error;
+    });
+    return JSON.parse(text) as PostponedStep[];
+  }
+
+  async #write(steps: PostponedStep[]): Promise<void> {
+    await mkdir(this.#folder, { recursive: true, mode: 0o700 });
+    await writeFile(`${this.#file}.new`, JSON.stringify(steps), { mode: 0o600, flush: true });
+    await rename(`${this.#file}.new`, this.#file);
+  }
+}

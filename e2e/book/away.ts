@@ -38,7 +38,8 @@ export async function joinWhileAway(
   ];
   const away = await inTurn(orders.map(order => () => succeeds(state, order, signal)));
   if (away.failed > 0) return away;
-  // A blank machine that gets no answer from the network stays off.
+  // A blank machine that gets no answer from the network stays off, and the shared files pause after the cut.
+  const answers = await until(state, `the cluster answers without ${off}`, () => true, signal);
   await untilServed(statePaths(state));
   const names = [armed, unknown];
   const haveJoined = ({ machines }: Status) =>
@@ -52,7 +53,7 @@ export async function joinWhileAway(
       () => succeeds(state, ['install', 'back'], signal),
     ]),
   );
-  return sumOf(away, joined);
+  return sumOf(away, answers, joined);
 }
 
 /** One test: the cluster reports it within the time for joining. */

@@ -1,0 +1,21 @@
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { Postponed } from './postponed.ts';
+
+test('a step that is missed twice is noted once, and each machine catches up by itself', async t => {
+  const folder = mkdtempSync(join(tmpdir(), 'kfs-postponed-'));
+  t.after(() => rmSync(folder, { recursive: true, force: true }));
+  const postponed = new Postponed(join(folder, 'install'));
+  const [first, second] = [
+    { step: 'list', subject: 'n1' },
+    { step: 'list', subject: 'n2' },
+  ];
+  await postponed.add([first]);
+  await postponed.add([first, second]);
+  assert.deepEqual(await postponed.of(['n1', 'n2']), [first, second]);
+  await postponed.forget(['n1']);
+  assert.deepEqual(await postponed.of(['n1', 'n2']), [second]);
+});

@@ -12,7 +12,7 @@ import type { Counts } from '../../runner/cli/test/suite.ts';
 import { duration } from '../../runner/duration.ts';
 import { statePaths } from '../../runner/state.ts';
 import { asRoot } from './as-root.ts';
-import { inTurn, succeeds, sumOf } from './book-run.ts';
+import { inTurn, oneTest, succeeds, sumOf } from './book-run.ts';
 import { JOIN_LIMIT_MS, timedFromPowerOn } from './power-on.ts';
 
 const LOOK_MS = 30_000;
@@ -87,5 +87,5 @@ async function knows(state: string, machine: string, names: string[]): Promise<C
 
 function counted(good: boolean, what: string): Counts {
   process.stdout.write(`${good ? '✓' : '✗'} ${what}\n`);
-  return { passed: Number(good), failed: Number(!good), skipped: 0 };
+  return oneTest(good);
 }

@@ -34,9 +34,14 @@ export function kfs(state: string, args: string[], signal: AbortSignal): Promise
 
 /** A command of `kfs` that is a test of its own. */
 export async function succeeds(state: string, args: string[], signal: AbortSignal): Promise<Counts> {
-  const status = await kfs(state, args, signal);
-  return status === 0 ? { passed: 1, failed: 0, skipped: 0 } : { passed: 0, failed: 1, skipped: 0 };
+  return oneTest((await kfs(state, args, signal)) === 0);
 }
+
+export const oneTest = (good: boolean): Counts => ({
+  passed: Number(good),
+  failed: Number(!good),
+  skipped: 0,
+});
 
 export const sumOf = (...all: Counts[]): Counts => ({
   passed: all.reduce((total, { passed }) => total + passed, 0),

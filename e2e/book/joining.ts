@@ -1,6 +1,7 @@
 /**
  * Slow: power on new machine. A second and a third join a cluster while the workstation's runner is on, and a fourth and a
- * fifth while it's off, and the first machine too. Then nothing is left to do. At last, a blank machine replaces the first, and every check passes.
+ * fifth while it's off, and the first machine too. Then nothing is left to do. At last, a blank machine replaces the
+ * first, and every check passes.
  */
 import type { Suite } from '../../runner/cli/test/suite.ts';
 import { joinWhileAway } from './away.ts';

@@ -15,7 +15,7 @@ import type { Cell } from '../events.ts';
 import { differing, type Folded, fold, latest, shaking } from './fold.ts';
 import { type History, identityByName } from './history.ts';
 import { asksForAll, type Need, needsOf } from './needs.ts';
-import type { Book, CellRef } from './subjects.ts';
+import { type Book, type CellRef, keyOf } from './subjects.ts';
 
 /** Values of the variables that a step uses, for a subject. */
 export type Inputs = (step: Step, subject: string) => Record<string, string>;
@@ -228,8 +228,6 @@ export class Cells {
 const workOf = ({ kind, on, for: role, text }: Step): string => JSON.stringify([kind, on, role, text]);
 
 const quoted = (value: string | undefined): string => (value === undefined ? 'not set' : `“${value}”`);
-
-const keyOf = (ref: CellRef): string => `${ref.step} ${ref.subject}`;
 
 function remembered<T>(map: Map<string, T>, ref: CellRef, make: () => T): T {
   const key = keyOf(ref);

@@ -120,8 +120,8 @@ class Engine implements Runner {
     return then.all().filter(cell => cell.status === 'stale' && now.cell(cell)?.status !== 'stale');
   }
 
-  joining(machines: string[], off?: string[]): () => CellRef[] {
-    return joining(this.#core, machines, off);
+  joining(machines: string[]): (off?: string[]) => CellRef[] {
+    return joining(this.#core, machines);
   }
 
   async renew(machines: string[]): Promise<void> {

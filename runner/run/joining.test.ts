@@ -215,9 +215,9 @@ for (const off of ['n1', 'n2', 'n4'])
   test(`a worker joins while ${off} is off: no step runs there, logs in there, or waits for one that does`, async () => {
     const [four, five] = [testPlan(ALL, ALL, ALL, WORKER), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
     const at = cluster(await compileBook(CHECKOUT), four, five);
-    const left = joining(at, ['n5'], [off]);
+    const left = joining(at, ['n5']);
     const done = everythingDone(at.book, five);
-    for (const ref of left()) {
+    for (const ref of left([off])) {
       const step = at.book.step(ref.step)!;
       assert.notEqual(ref.subject, off, step.id);
       assert.doesNotMatch(`${step.text}${step.check?.text}`, /"\$KFS_SSH_CONFIG" "\$KFS_FIRST"/, step.id);
@@ -229,7 +229,7 @@ for (const off of ['n1', 'n2', 'n4'])
       for (const { seq, event } of done.slice(start, start + 2))
         at.history.add(1e6 + seq, 'run' in event ? { ...event, run: `now-${event.run}` } : event);
     }
-    assert.deepEqual(left(), []);
+    assert.deepEqual(left([off]), []);
     assert.equal(at.cells().cell({ step: 'scale-block-driver', subject: 'n5' })?.status, 'done');
   });
 

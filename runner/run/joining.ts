@@ -9,7 +9,7 @@ import type { Core } from './core.ts';
 import { latest } from './fold.ts';
 import { identityByName } from './history.ts';
 import { asksForAll } from './needs.ts';
-import { Book, type CellRef, hostOf } from './subjects.ts';
+import { Book, type CellRef, hostOf, keyOf } from './subjects.ts';
 
 const UNFINISHED: ReadonlySet<string> = new Set(['failed', 'interrupted', 'lost']);
 
@@ -17,8 +17,7 @@ const UNFINISHED: ReadonlySet<string> = new Set(['failed', 'interrupted', 'lost'
 export function joining(
   core: Pick<Core, 'book' | 'cells' | 'cellsUnder' | 'history'>,
   names: string[],
-  off: string[] = [],
-): () => CellRef[] {
+): (off?: string[]) => CellRef[] {
   const isNew = ({ subject }: CellRef) => names.includes(subject);
   // Others on which nothing has run are as new, and have made the same steps stale.
   const before = core.cells();
@@ -47,7 +46,7 @@ export function joining(
     (isLate ? [begun, all] : [begun]).map(there => staleWithout(known, there)),
   );
   const changed = (ref: CellRef) => since.some(isChanged => isChanged(ref));
-  return () => {
+  return (off = []) => {
     const cells = core.cells();
     const { steps, chapters } = core.book.manifest;
     const order = steps.map(({ id }) => id);
@@ -113,5 +112,3 @@ const isDrill = ({ kind, page }: Step, steps: Step[]): boolean =>
 /** What the reader has looked at or tried on the first machine. A replacement for it is complete without that. */
 const isLesson = ({ kind, on, for: role, several }: Step): boolean =>
   (role ?? on) === 'first' && (kind === 'show' || (kind === 'event' && !several));
-
-const keyOf = ({ step, subject }: CellRef): string => `${step} ${subject}`;

@@ -100,7 +100,7 @@ export interface Runner {
    * What the book has for machines that join a cluster: what was done for the others, and what must know of the new
    * ones. Each call of the function gives what is left of it, without what would wait for the machines that are `off`.
    */
-  joining(machines: string[], off?: string[]): () => CellRef[];
+  joining(machines: string[]): (off?: string[]) => CellRef[];
   /** Other machines get these names, so what was done on the former ones no longer counts. */
   renew(machines: string[]): Promise<void>;
   /** What must know that machines have left the plan that was there before. */

@@ -5,7 +5,7 @@ import { chosenSteps } from './chosen.ts';
 import type { Cells } from './derive.ts';
 import { latest } from './fold.ts';
 import type { Selection } from './runner.ts';
-import type { Book, CellRef } from './subjects.ts';
+import { type Book, type CellRef, keyOf } from './subjects.ts';
 
 export interface Planned {
   step: Step;
@@ -24,7 +24,8 @@ export function expand(book: Book, cells: Cells, selection: Selection): Planned[
     subjects: book
       .subjects(step.id)
       .filter(
-        subject => wanted(selection, step, subject) && (outdated?.has(`${step.id} ${subject}`) ?? true),
+        subject =>
+          wanted(selection, step, subject) && (outdated?.has(keyOf({ step: step.id, subject })) ?? true),
       ),
     named: named.has(step.id),
   }));
@@ -45,7 +46,7 @@ function staleAndNew(book: Book, cells: Cells): Set<string> {
       .unproven(book.step(step)!, subject)
       .filter(need => [subject, 'workstation'].includes(need.subject) && cells.cell(need)?.status === 'todo'),
   );
-  return new Set([...stale, ...added].map(({ step, subject }) => `${step} ${subject}`));
+  return new Set([...stale, ...added].map(keyOf));
 }
 
 /**

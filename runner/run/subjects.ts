@@ -8,6 +8,9 @@ export interface CellRef {
   subject: string;
 }
 
+/** Names a cell in a map or a set. */
+export const keyOf = ({ step, subject }: CellRef): string => `${step} ${subject}`;
+
 /** With no plan only the workstation's own steps have one; with one machine, what is for several has none. */
 export function subjectsOfStep(
   step: Pick<Step, 'on' | 'for' | 'several' | 'dhcp'>,

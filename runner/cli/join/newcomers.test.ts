@@ -32,8 +32,8 @@ async function installed(t: TestContext, rounds: CellRef[][], outcomes: boolean[
   const off = new Set<string>();
   const round = () => (rounds.length > 1 ? rounds.shift()! : rounds[0]!);
   runner.joining =
-    (_names, absent = []) =>
     () =>
+    (absent = []) =>
       round().filter(({ subject }) => !absent.includes(subject));
   const ran: [CellRef[] | undefined, string[]][] = [];
   const said: string[] = [];

@@ -11,7 +11,7 @@ import { isGood } from '../../events.ts';
 import { machineNamed } from '../../machine/named.ts';
 import { adviceOnBackup } from '../../pki/unsaved.ts';
 import type { Runner, Selection } from '../../run/runner.ts';
-import type { CellRef } from '../../run/subjects.ts';
+import { type CellRef, keyOf } from '../../run/subjects.ts';
 import type { StatePaths } from '../../state.ts';
 import { inRounds } from '../rounds.ts';
 import { Absent } from './absent.ts';
@@ -95,13 +95,14 @@ export class Newcomers {
   async #finish(runner: Runner, names: string[]): Promise<void> {
     const { paths, tell } = this.#options;
     const title = names.length > 1 ? `new machines: ${names.join(', ')}` : `new machine: ${names[0]}`;
-    const atFirst = runner.joining(names)();
+    const left = runner.joining(names);
+    const atFirst = left();
     const others = runner.plan()?.machines.flatMap(({ name }) => (names.includes(name) ? [] : [name])) ?? [];
     const off = await this.#absent.excuse(others, atFirst);
     const outdated = staleBefore(runner, atFirst, off);
     const good =
       (await areInstalled(runner, names, atFirst)) &&
-      (await inRounds(runner.joining(names, off), this.#running(runner, title, names)));
+      (await inRounds(() => left(off), this.#running(runner, title, names)));
     if (good) {
       for (const name of names) await new Armings(this.#folder).joined(name);
       tell(`${names.join(', ')} ${names.length > 1 ? 'have' : 'has'} joined the cluster`);
@@ -119,12 +120,12 @@ export class Newcomers {
 
 /** How many steps were stale before there were new machines, because of a newer edition of the book, for example. */
 function staleBefore(runner: Runner, left: CellRef[], off: string[]): number {
-  const isLeft = new Set(left.map(({ step, subject }) => `${step} ${subject}`));
+  const isLeft = new Set(left.map(keyOf));
   const gates = new Set(runner.manifest().steps.flatMap(({ id, kind }) => (kind === 'gate' ? [id] : [])));
   return runner
     .cells()
     .filter(({ step, subject }) => !gates.has(step) && !off.includes(subject))
-    .filter(({ step, subject, status }) => status === 'stale' && !isLeft.has(`${step} ${subject}`)).length;
+    .filter(cell => cell.status === 'stale' && !isLeft.has(keyOf(cell))).length;
 }
 
 /**

@@ -7,10 +7,14 @@ import type { Suite } from '../../runner/cli/test/suite.ts';
 import { assignAddresses } from './addresses.ts';
 import { runBook, succeeds } from './book-run.ts';
 import { onCluster } from './cluster.ts';
+import { whileWriting } from './growing.ts';
 import { measuredIn } from './measured.ts';
 import { addMachines } from './power-on.ts';
 
 const SECOND_AND_THIRD = ['n2', 'n3'];
+
+/** Three machines share the API's address. The step after this one interrupts the API on purpose. */
+const GROWN = 'scale-holder';
 
 export const machinesSuite: Suite = {
   name: 'machines',
@@ -21,7 +25,11 @@ export const machinesSuite: Suite = {
     const record = join(output, 'record.json');
     return [
       () => addMachines(state, [String(SECOND_AND_THIRD.length)], [], signal),
-      () => runBook(state, ['--prove', '--destroy', ...SECOND_AND_THIRD], signal),
+      () =>
+        whileWriting(state, () =>
+          runBook(state, ['--to', GROWN, '--prove', '--destroy', ...SECOND_AND_THIRD], signal),
+        ),
+      () => runBook(state, ['--from', GROWN, '--prove'], signal),
       () => assignAddresses(state, ['n1', ...SECOND_AND_THIRD], signal),
       () => runBook(state, [], signal),
       async () => {

@@ -10,6 +10,7 @@ export const MEASURING = [
   'proof-memory',
   ...DRILLS.map(drill => `drill-${drill}-pauses`),
   'drill-cut-back',
+  'drill-hung-back',
 ];
 
 /** The recorded output of these steps under their names; empty where the record is missing or has none of them. */

@@ -1,0 +1,49 @@
+/** How long the API pauses while a cluster grows, seen by a client that writes all the time. */
+import { spawn } from 'node:child_process';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import type { Counts } from '../../runner/cli/test/suite.ts';
+import type { RunEvent } from '../../runner/events.ts';
+import { readJournal } from '../../runner/journal/read-journal.ts';
+import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import type { Write } from './api-writer.ts';
+import { oneTest, sumOf } from './book-run.ts';
+
+const PAUSE_MS = 1000;
+const NAMED = 5;
+
+/** Adds one test to those of `grow`: the API has taken writes meanwhile, and has lost none. */
+export async function whileWriting(state: string, grow: () => Promise<Counts>): Promise<Counts> {
+  const program = [process.execPath, join(import.meta.dirname, 'api-writer.ts'), state];
+  const writer = spawn(join(CHECKOUT, 'kfs'), ['--state', state, 'lab', 'exec', '--', ...program], {
+    stdio: ['pipe', 'pipe', 'inherit'],
+  });
+  const printed = text(writer.stdout);
+  const grown = await grow().finally(() => writer.stdin.end());
+  const writes = (await printed)
+    .split('\n')
+    .filter(Boolean)
+    .map(line => JSON.parse(line) as Write);
+  const journal = readJournal(statePaths(state));
+  try {
+    process.stdout.write(pausesIn(writes, [...journal.events()]));
+  } finally {
+    journal.close();
+  }
+  return sumOf(grown, oneTest(writes.length > 0 && !writes.some(({ lost }) => lost)));
+}
+
+/** Names the longest writes, each with the step that had begun last. */
+export function pausesIn(writes: Write[], events: RunEvent[]): string {
+  const begun = events.filter(event => event.type === 'run.started');
+  const longest = writes
+    .toSorted((one, other) => other.ms - one.ms)
+    .slice(0, NAMED)
+    .map(({ at, ms }) => {
+      const step = begun.findLast(started => started.at <= at)?.step ?? 'no step';
+      return `  ${(ms / 1000).toFixed(1)} s during ${step}\n`;
+    });
+  const lost = writes.filter(write => write.lost).length;
+  const slow = writes.filter(({ ms }) => ms >= PAUSE_MS).length;
+  return `\n${writes.length} writes to the API, ${lost} lost, ${slow} took a second or more; the longest:\n${longest.join('')}`;
+}

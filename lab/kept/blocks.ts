@@ -2,7 +2,7 @@
  * Pieces of files, each kept once under the digest of what is in it: states that have much in common share it. A
  * piece is compressed, and has its name when it is whole.
  */
-import { hash, randomBytes } from 'node:crypto';
+import { createCipheriv, hash, randomBytes } from 'node:crypto';
 import { mkdir, readdir, readFile, rename, rm, stat, statfs, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -14,12 +14,17 @@ const decompress = promisify(zstdDecompress);
 const FAST = { params: { [constants.ZSTD_c_compressionLevel]: 1 } };
 /** After so many new bytes, it looks whether the disk is full. */
 const LOOK_AGAIN = 64 * 2 ** 20;
+/** Always the same, so that equal pieces get equal digests. Neither these nor their key leave the process. */
+const NONCE = Buffer.alloc(12);
 
 export class Blocks {
   readonly #dir: string;
   readonly #spare: number;
   #known = new Set<string>();
   #unseen = LOOK_AGAIN;
+  /** Names by the quick digests of the pieces that this object has met. */
+  readonly #met = new Map<string, string>();
+  readonly #key = randomBytes(16);
 
   private constructor(dir: string, spare: number) {
     this.#dir = dir;
@@ -36,7 +41,7 @@ export class Blocks {
 
   /** Keeps what is in `bytes`, which may be written over afterwards; resolves with its name. */
   async put(bytes: Buffer): Promise<string> {
-    const name = hash('sha256', bytes);
+    const name = this.#nameOf(bytes);
     if (this.#known.has(name)) return name;
     await this.#leaveRoom(bytes.length);
     this.#known.add(name);
@@ -49,6 +54,19 @@ export class Blocks {
       await rm(draft, { force: true });
       throw error;
     }
+    return name;
+  }
+
+  /**
+   * A save reads each disk a second time while the machines stand still, and nearly all pieces are the same then. GMAC
+   * recognizes them many times faster than SHA-256 on processors without instructions for the latter.
+   */
+  #nameOf(bytes: Buffer): string {
+    const mac = createCipheriv('aes-128-gcm', this.#key, NONCE).setAAD(bytes);
+    mac.final();
+    const quick = mac.getAuthTag().toString('latin1');
+    const name = this.#met.get(quick) ?? hash('sha256', bytes);
+    this.#met.set(quick, name);
     return name;
   }
 

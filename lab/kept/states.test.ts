@@ -76,6 +76,19 @@ test('a state comes back as it was: holes, modes, links and what was written whi
   assert.equal((await stat(join(to, 'mirror/program'))).ino, (await stat(join(root, 'mirror/program'))).ino);
 });
 
+test('a piece in which one byte changes after the first reading is kept as it is afterwards', async () => {
+  const states = new KeptStates(join(folder, 'kept'));
+  await states.keep('etcd', {}, root, parts, 'machines', async copy => {
+    await writeAt(6 * MIB + 7, Buffer.from('b'));
+    await copy();
+  });
+  await states.copyTo('etcd', join(folder, 'back'));
+  const back = await open(join(folder, 'back/machines/n1/disk0.img'));
+  const { buffer } = await back.read(Buffer.alloc(3), 0, 3, 6 * MIB + 6);
+  await back.close();
+  assert.equal(buffer.toString(), 'aba');
+});
+
 test('states share what they have in common, and the oldest goes when all are too large', async () => {
   const kept = join(folder, 'kept');
   const states = new KeptStates(kept, 5 * MIB);

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { Counts } from '../../runner/cli/test/suite.ts';
-import type { RunEvent } from '../../runner/events.ts';
+import type { JournalEvent } from '../../runner/events.ts';
 import { readJournal } from '../../runner/journal/read-journal.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import type { Write } from './api-writer.ts';
@@ -26,22 +26,29 @@ export async function whileWriting(state: string, grow: () => Promise<Counts>): 
     .map(line => JSON.parse(line) as Write);
   const journal = readJournal(statePaths(state));
   try {
-    process.stdout.write(pausesIn(writes, [...journal.events()]));
+    const events = Array.from(journal.events(), ({ event }) => event);
+    process.stdout.write(pausesIn(writes, events));
   } finally {
     journal.close();
   }
   return sumOf(grown, oneTest(writes.length > 0 && !writes.some(({ lost }) => lost)));
 }
 
-/** Names the longest writes, each with the step that had begun last. */
-export function pausesIn(writes: Write[], events: RunEvent[]): string {
+/** Names the longest writes, each with the step that ran when it began. */
+export function pausesIn(writes: Write[], events: JournalEvent[]): string {
   const begun = events.filter(event => event.type === 'run.started');
+  const ends = new Map(
+    events.flatMap(event => (event.type === 'run.finished' ? [[event.run, event.at]] : [])),
+  );
   const longest = writes
     .toSorted((one, other) => other.ms - one.ms)
     .slice(0, NAMED)
     .map(({ at, ms }) => {
-      const step = begun.findLast(started => started.at <= at)?.step ?? 'no step';
-      return `  ${(ms / 1000).toFixed(1)} s during ${step}\n`;
+      const running = begun.findLast(one => one.at <= at && at <= (ends.get(one.run) ?? at));
+      const when = running
+        ? `during ${running.step}`
+        : 'between steps, where the lab stands still to save a chapter';
+      return `  ${(ms / 1000).toFixed(1)} s ${when}\n`;
     });
   const lost = writes.filter(write => write.lost).length;
   const slow = writes.filter(({ ms }) => ms >= PAUSE_MS).length;

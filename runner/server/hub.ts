@@ -5,6 +5,7 @@
 import type { Cell, RunEvent } from '../events.ts';
 import type { ServerMessage } from '../protocol/messages.ts';
 import type { Runner } from '../run/runner.ts';
+import { keyOf } from '../run/subjects.ts';
 import { bookInfo, planInfo } from './book-info.ts';
 import { LabDesk } from './lab-desk.ts';
 import { RunSource } from './run-source.ts';
@@ -123,5 +124,3 @@ export class Hub {
 
 /** Events after which cells other than their own can differ. */
 const MOVES = new Set<RunEvent['type']>(['run.started', 'run.finished', 'cell.accepted', 'machine.seen']);
-
-const keyOf = (cell: Cell): string => `${cell.step} ${cell.subject}`;

@@ -1,6 +1,6 @@
 /** Lets machines join that the plan doesn't have, as `kfs install welcome` does. */
 import { join } from 'node:path';
-import { folderOf } from '../../software/os-image/install/cli.ts';
+import { folderOf } from '../../software/os-image/install/folder.ts';
 import { Welcomes } from '../../software/os-image/welcome/welcome.ts';
 import type { Replies } from '../protocol/messages.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { Armings } from '../../../software/os-image/install/arming.ts';
-import { folderOf } from '../../../software/os-image/install/cli.ts';
+import { folderOf } from '../../../software/os-image/install/folder.ts';
 import { formatError, KfsError } from '../../errors.ts';
 import { onInterrupt } from '../../interrupt.ts';
 import type { Runner } from '../../run/runner.ts';

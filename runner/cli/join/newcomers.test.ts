@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { Armings, type InstallMachine } from '../../../software/os-image/install/arming.ts';
-import { folderOf } from '../../../software/os-image/install/cli.ts';
+import { folderOf } from '../../../software/os-image/install/folder.ts';
 import type { Facts } from '../../machine/machine.ts';
 import type { Runner } from '../../run/runner.ts';
 import type { CellRef } from '../../run/subjects.ts';

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { Armings } from '../../../software/os-image/install/arming.ts';
-import { folderOf } from '../../../software/os-image/install/cli.ts';
+import { folderOf } from '../../../software/os-image/install/folder.ts';
 import { Postponed } from '../../../software/os-image/install/postponed.ts';
 import { formatError } from '../../errors.ts';
 import { isGood } from '../../events.ts';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Armings } from '../../../software/os-image/install/arming.ts';
-import { folderOf } from '../../../software/os-image/install/cli.ts';
+import { folderOf } from '../../../software/os-image/install/folder.ts';
 import { CHECKOUT } from '../../state.ts';
 
 test('it ends when no armed machine is left', async t => {

@@ -1,6 +1,6 @@
 /** Which machines of the plan are on their way into the cluster, as the files of `kfs install serve` tell. */
 import { Armings } from '../../../software/os-image/install/arming.ts';
-import { folderOf } from '../../../software/os-image/install/cli.ts';
+import { folderOf } from '../../../software/os-image/install/folder.ts';
 import { Postponed } from '../../../software/os-image/install/postponed.ts';
 import { hasConfig } from '../../../software/os-image/welcome/describer.ts';
 import { Welcomes } from '../../../software/os-image/welcome/welcome.ts';

@@ -3,9 +3,10 @@
  * `handed/<mac>.json` once it has. To hand a config out is to rename the one to the other, which only one of two
  * requests can do, whoever asks and however many servers there are.
  */
-import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Job } from '../job.ts';
+import { replaceJson } from './folder.ts';
 import type { OwnAddress } from './own-address.ts';
 
 export interface InstallMachine extends Job {
@@ -46,12 +47,9 @@ export class Armings {
   async arm(machine: InstallMachine, until: Date, joins = false): Promise<Arming> {
     const mac = machine.mac.toLowerCase();
     const arming = { ...machine, mac, until: until.toISOString(), ...(joins && { joins }) };
-    for (const kind of ['armed', 'handed'] as const)
-      await mkdir(join(this.#folder, kind), { recursive: true, mode: 0o700 });
-    const draft = `${this.#file('armed', mac)}.new`;
-    await writeFile(draft, JSON.stringify(arming), { mode: 0o600 });
+    await mkdir(join(this.#folder, 'handed'), { recursive: true, mode: 0o700 });
     await rm(this.#file('handed', mac), { force: true });
-    await rename(draft, this.#file('armed', mac));
+    await replaceJson(this.#file('armed', mac), arming);
     return arming;
   }
 
@@ -87,9 +85,7 @@ export class Armings {
   async joined(name: string): Promise<void> {
     for (const arming of await this.#all('handed')) {
       if (arming.name !== name) continue;
-      const draft = `${this.#file('handed', arming.mac)}.new`;
-      await writeFile(draft, JSON.stringify({ ...arming, joins: false }), { mode: 0o600 });
-      await rename(draft, this.#file('handed', arming.mac));
+      await replaceJson(this.#file('handed', arming.mac), { ...arming, joins: false });
     }
   }
 

@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Command } from 'commander';
-import { type InstallContext, register } from './cli.ts';
+import { register } from './cli.ts';
+import type { InstallContext } from './context.ts';
 
 /** The words that would be run there. Nothing here knows a plan, so whatever worked here would fail. */
 async function entrusted(line: string): Promise<string[]> {

@@ -1,6 +1,7 @@
 /** Steps for machines that were off while others joined, kept in a file until those machines are back. */
-import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { replaceJson } from './folder.ts';
 
 export interface PostponedStep {
   step: string;
@@ -9,11 +10,9 @@ export interface PostponedStep {
 }
 
 export class Postponed {
-  readonly #folder: string;
   readonly #file: string;
 
   constructor(folder: string) {
-    this.#folder = folder;
     this.#file = join(folder, 'postponed.json');
   }
 
@@ -27,11 +26,12 @@ export class Postponed {
     const others = (await this.#read()).filter(
       old => !steps.some(({ step, subject }) => step === old.step && subject === old.subject),
     );
-    await this.#write([...others, ...steps]);
+    await replaceJson(this.#file, [...others, ...steps]);
   }
 
   async forget(machines: string[]): Promise<void> {
-    await this.#write((await this.#read()).filter(({ subject }) => !machines.includes(subject)));
+    const others = (await this.#read()).filter(({ subject }) => !machines.includes(subject));
+    await replaceJson(this.#file, others);
   }
 
   async #read(): Promise<PostponedStep[]> {
@@ -40,11 +40,5 @@ export class Postponed {
       throw error;
     });
     return JSON.parse(text) as PostponedStep[];
-  }
-
-  async #write(steps: PostponedStep[]): Promise<void> {
-    await mkdir(this.#folder, { recursive: true, mode: 0o700 });
-    await writeFile(`${this.#file}.new`, JSON.stringify(steps), { mode: 0o600, flush: true });
-    await rename(`${this.#file}.new`, this.#file);
   }
 }

@@ -90,3 +90,10 @@ function parsed(line: string): Asked | undefined {
     return undefined;
   }
 }
+
+export const describeRequest = ({ at, from, macs, machine, outcome }: Asked): string => {
+  const who = `${machine ?? macs.join(' ')} at ${from}`;
+  return outcome === 'handed out'
+    ? `${at}  handed out to ${who}`
+    : `${at}  REFUSED ${who.trimStart()}: ${outcome}`;
+};

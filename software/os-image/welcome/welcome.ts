@@ -2,8 +2,9 @@
  * How many unknown machines may still join, until when, and which have: one file, `welcome.json`. Those that have joined
  * stay listed until they have received their config, so that one of them may start again meanwhile.
  */
-import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { replaceJson } from '../install/folder.ts';
 
 export interface Welcome {
   /** How many more. */
@@ -47,9 +48,7 @@ export class Welcomes {
   }
 
   async #write(welcome: Welcome): Promise<Welcome> {
-    await mkdir(this.#folder, { recursive: true, mode: 0o700 });
-    await writeFile(`${this.#file()}.new`, JSON.stringify(welcome), { mode: 0o600 });
-    await rename(`${this.#file()}.new`, this.#file());
+    await replaceJson(this.#file(), welcome);
     return welcome;
   }
 

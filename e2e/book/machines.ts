@@ -5,11 +5,12 @@
 import { join } from 'node:path';
 import type { Suite } from '../../runner/cli/test/suite.ts';
 import { assignAddresses } from './addresses.ts';
-import { runBook, succeeds } from './book-run.ts';
+import { oneTest, runBook, succeeds } from './book-run.ts';
 import { onCluster } from './cluster.ts';
 import { whileWriting } from './growing.ts';
-import { measuredIn } from './measured.ts';
+import { longApiPauses, measuredIn } from './measured.ts';
 import { addMachines } from './power-on.ts';
+import { holds } from './trial.ts';
 
 const SECOND_AND_THIRD = ['n2', 'n3'];
 
@@ -38,6 +39,8 @@ export const machinesSuite: Suite = {
         return written;
       },
       () => runBook(state, ['--twice'], signal),
+      async () =>
+        oneTest(await holds('the API never paused for long', signal, async () => longApiPauses(record))),
     ];
   }),
 };

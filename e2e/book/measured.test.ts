@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
-import { MEASURING, measuredIn } from './measured.ts';
+import { longApiPauses, MEASURING, measuredIn } from './measured.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kfs-measured-'));
 after(() => rmSync(folder, { recursive: true }));
@@ -40,4 +40,22 @@ test('the figures of every drill in the book are shown', async () => {
   const isDrill = (id: string) => id.startsWith('drill-');
   const shows = steps.flatMap(({ id, kind }) => (kind === 'show' ? [id] : []));
   assert.deepEqual(MEASURING.filter(isDrill).sort(), shows.filter(isDrill).sort());
+});
+
+test('a drill in which the API paused for a long time is named, and so is one that was not measured', () => {
+  const pauses = (api: string) =>
+    step(`       pauses  the longest, in seconds\n${api}\nlone        2   61   46\n`);
+  const file = recordWith({
+    'drill-calm-pauses': pauses('api         0'),
+    'drill-cut-pauses': pauses('api        45    8    4'),
+    'drill-cable-pauses': pauses('api         1   30'),
+    'drill-freeze-pauses': pauses('api         2   43   41'),
+    'drill-hung-pauses': pauses('api         6    8'),
+    'drill-full-pauses': pauses('api        17   72   71'),
+  });
+  assert.deepEqual(longApiPauses(file), [
+    'freeze: the API paused for 43 s',
+    'full: the API paused for 72 s',
+    'clock: the record has no pauses',
+  ]);
 });

@@ -10,6 +10,7 @@ import { stateWithDisks } from '../../runner/cli/lab-state.ts';
 import type { Counts, Suite, SuiteContext } from '../../runner/cli/test/suite.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { asRoot, powerOn } from './as-root.ts';
+import { tellKept } from './fresh-lab.ts';
 
 const KFS = join(CHECKOUT, 'kfs');
 const MACHINE = 'n1';
@@ -24,7 +25,7 @@ export const inLab =
     return { passed: 0, failed: 0, skipped: 1 };
   };
 
-/** The same, with a lab of its own, of which nothing is left. */
+/** The same, with a lab of its own, of which nothing is left, unless it is to be kept. */
 export const inBookLab = (
   name: string,
   work: (lab: BookLab, context: SuiteContext) => Promise<Counts>,
@@ -36,7 +37,8 @@ export const inBookLab = (
     try {
       return await work(lab, context);
     } finally {
-      await lab.end();
+      if (context.keep) tellKept(lab.state);
+      else await lab.end();
     }
   });
 

@@ -19,11 +19,14 @@ export async function inFreshLab(
     const never = new AbortController().signal;
     // A step of the workstation goes on when the run that began it is interrupted.
     if (signal.aborted) await kfs(state, ['stop'], never);
-    if (keep)
-      process.stdout.write(`\nThe lab still runs. To end it: kfs --state ${state} lab down --erase\n`);
+    if (keep) tellKept(state);
     else {
       await kfs(state, ['lab', 'down', '--cut', '--erase'], never);
       rmSync(state, { recursive: true, force: true });
     }
   }
+}
+
+export function tellKept(state: string): void {
+  process.stdout.write(`\nThe lab still runs. To end it: kfs --state ${state} lab down --erase\n`);
 }

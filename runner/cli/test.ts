@@ -43,7 +43,7 @@ export function register(program: Command): void {
       ).argParser(minutes),
     )
     .option('--only <text>', 'only test files whose path contains this text')
-    .option('--keep', 'leave the lab of lab-book, machines, joining, workers, or pc running, to look at it')
+    .option('--keep', 'leave the lab of a suite that runs the book, to look at its machines')
     .option('--list', 'list the suites')
     .action(async (names: string[], flags: TestFlags) => {
       if (flags.list) return list();

@@ -43,7 +43,7 @@ export function writeConfig(from: string, out: string): void {
   const text = ignitionOf(read(from).toString());
   mkdirSync(dirname(out), { recursive: true, mode: 0o700 });
   if (!existsSync(out) || readFileSync(out, 'utf8') !== text) {
-    writeFileSync(`${out}.new`, text, { mode: 0o600 });
+    writeFileSync(`${out}.new`, text, { mode: 0o600, flush: true });
     renameSync(`${out}.new`, out);
   }
   chmodSync(out, 0o600);

@@ -297,12 +297,18 @@ export class Lab {
    * Keeps all disks and the state folder around the lab as they are at one moment. Machines that are on go on, after
    * seconds in which they stood still; what they had not flushed is not in it, as after a power cut.
    */
-  async keep(name: string, about: About, parts: StateParts, states = new KeptStates()): Promise<void> {
+  async keep(
+    name: string,
+    about: About,
+    parts: StateParts,
+    states = new KeptStates(),
+    signal?: AbortSignal,
+  ): Promise<void> {
     await this.withDisks(async () => {
       await this.clearUp();
       const root = dirname(this.paths.root);
       const disks = relative(root, this.paths.machines);
-      await states.keep(name, about, root, parts, disks, copy => heldStill(this.paths, copy));
+      await states.keep(name, about, root, parts, disks, copy => heldStill(this.paths, copy), signal);
     });
   }
 

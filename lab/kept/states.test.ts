@@ -147,3 +147,17 @@ test('a damaged piece is never taken for a good one', async () => {
   await writeFile(join(kept, '.blocks', piece!), 'x');
   await assert.rejects(states.copyTo('etcd', join(folder, 'back')));
 });
+
+test('a save that is interrupted holds no machine still, and the state of before stays', async () => {
+  const states = new KeptStates(join(folder, 'kept'));
+  await states.keep('etcd', { from: 'before' }, root, parts, 'machines', now);
+  const never = () => assert.fail('the machines were held still');
+  const signal = AbortSignal.abort(new Error('interrupted'));
+  await assert.rejects(
+    states.keep('etcd', {}, root, parts, 'machines', never, signal),
+    /^Error: interrupted$/,
+  );
+  assert.deepEqual(await states.list(), [{ name: 'etcd', about: { from: 'before' } }]);
+  await states.copyTo('etcd', join(folder, 'back'));
+  assert.equal(await readFile(join(folder, 'back', 'pki', 'key'), 'utf8'), 'secret');
+});

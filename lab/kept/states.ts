@@ -61,7 +61,7 @@ export class KeptStates {
 
   /**
    * Keeps what is in `root`. `disks` are copied first while machines write to them, so that little is left to be
-   * copied while `still` holds them.
+   * copied while `still` holds them. `signal` gives the save up, and an older state of this name stays.
    */
   async keep(
     name: string,
@@ -70,18 +70,25 @@ export class KeptStates {
     { copied, linked }: StateParts,
     disks: string,
     still: (copy: () => Promise<void>) => Promise<void>,
+    signal?: AbortSignal,
   ): Promise<void> {
     await this.#locked(async blocks => {
+      const pieces = {
+        put: (bytes: Buffer) => {
+          signal?.throwIfAborted();
+          return blocks.put(bytes);
+        },
+      };
       await this.#needRoom(blocks);
       const draft = join(this.#dir, `.${name}.draft`);
       await rm(draft, { recursive: true, force: true });
       await mkdir(draft);
       try {
-        await keepTree(blocks, join(root, disks));
+        await keepTree(pieces, join(root, disks));
         const trees: Kept['trees'] = [];
         await still(async () => {
           for (const path of [disks, ...copied])
-            trees.push({ path, entries: await keepTree(blocks, join(root, path), OF_A_PROCESS) });
+            trees.push({ path, entries: await keepTree(pieces, join(root, path), OF_A_PROCESS) });
         });
         for (const path of linked) await link(join(root, path), join(draft, path));
         const kept: Kept = { savedAt: Date.now(), trees, linked };

@@ -24,7 +24,11 @@ const AT_ONCE = 4;
 const ZEROS = Buffer.alloc(BLOCK);
 
 /** Lists what is at `root`, itself first, and keeps its pieces. Sockets and pipes belong to a process, and are left out. */
-export async function keepTree(blocks: Blocks, root: string, leaveOut: RegExp = /$^/): Promise<Entry[]> {
+export async function keepTree(
+  blocks: Pick<Blocks, 'put'>,
+  root: string,
+  leaveOut: RegExp = /$^/,
+): Promise<Entry[]> {
   const entries: Entry[] = [];
   const visit = async (path: string): Promise<void> => {
     const at = join(root, path);
@@ -44,7 +48,7 @@ export async function keepTree(blocks: Blocks, root: string, leaveOut: RegExp = 
 }
 
 async function keepFile(
-  blocks: Blocks,
+  blocks: Pick<Blocks, 'put'>,
   file: string,
   { size, ...stats }: Stats,
 ): Promise<[number, string][]> {

@@ -130,7 +130,7 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
     const options = {
       ...seriesOptions(flags),
       destroy: [...(asked.destroy ?? []), ...own],
-      ended: (step: string) => keepEnd(kept, runner, step),
+      ended: (step: string, signal?: AbortSignal) => keepEnd(kept, runner, step, signal),
     };
     const shown = { ...flags, restored: begun.restored };
     if (begun.selection && !flags.twice && !context.json)

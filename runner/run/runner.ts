@@ -69,7 +69,7 @@ export interface SeriesOptions {
   size?: Size;
   signal?: AbortSignal;
   /** Called with each step when it has ended on all its subjects; the next one waits for it. */
-  ended?: (step: string) => Promise<void>;
+  ended?: (step: string, signal?: AbortSignal) => Promise<void>;
 }
 
 export interface Runner {

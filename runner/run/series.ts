@@ -65,7 +65,7 @@ export async function runSeries(
     core.tidying.add(tracked);
     await Promise.race([all, aborted]);
     if (failed.endAll) break;
-    if (!options.signal?.aborted) await options.ended?.(planned.step.id);
+    if (!options.signal?.aborted) await options.ended?.(planned.step.id, options.signal);
     if (settings.refreshPlan()) queued = after(core, planned.step, selection);
   }
   // A copy: what goes on after an abort is not part of the answer.

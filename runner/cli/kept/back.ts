@@ -41,8 +41,10 @@ export function registerBack(lab: Command): void {
         });
       }
       const begun = performance.now();
+      process.stderr.write(`restoring the end of ${end.title}, and starting the machines\n`);
       await kept.restore(state);
       tellDue(context); // with certificates that have expired, the checks below would wait in vain
+      process.stderr.write("waiting until the chapter's checks pass\n");
       const runner = await openRunner(context);
       try {
         await holdsAgain(runner, { chapter: end.slug, title: end.title });

@@ -119,12 +119,18 @@ export class KeptChapters {
   }
 
   /** Keeps the lab if `step` is the last of a chapter, everything up to it is done, and nothing after it was begun. */
-  async keep(runner: Runner, step: string): Promise<ChapterEnd | undefined> {
+  async keep(
+    runner: Runner,
+    step: string,
+    signal?: AbortSignal,
+    begin?: (end: ChapterEnd) => void,
+  ): Promise<ChapterEnd | undefined> {
     const [manifest, plan] = [runner.manifest(), runner.plan()];
     if (!plan || !endsChapter(manifest, new Book(manifest, plan), step) || !isWhole(runner, step))
       return undefined;
     if (!(await this.isFor(plan, 'begun'))) return undefined;
     const end = (await this.#ends(manifest, plan)).find(one => one.step === step)!;
+    begin?.(end);
     const { root } = this.#paths;
     const patched = !hadOneText(this.#paths, manifest);
     const renewBy = firstDue(this.#paths.pki);
@@ -132,7 +138,7 @@ export class KeptChapters {
     for (const { name } of plan.machines) await runner.machine(name).capture('sync', {}, FLUSH_LIMIT_MS);
     const copied = stateWithDisks(this.#paths).map(path => relative(root, path));
     const name = hash('sha256', `${end.key} ${about.proven ? 'proven' : root}`).slice(0, 32);
-    await this.#lab.keep(name, about, { copied, linked: ['mirror'] }, this.#states);
+    await this.#lab.keep(name, about, { copied, linked: ['mirror'] }, this.#states, signal);
     if (isWhole(runner, step)) return end;
     // On the page, a reader may have begun the next step meanwhile.
     await this.#states.remove(name);

@@ -63,10 +63,17 @@ function tell(chapter: string, title: string, json: boolean): void {
 }
 
 /** A lab that cannot be kept, for want of room or whatever reason, ends no run. */
-export async function keepEnd(kept: KeptChapters, runner: Runner, step: string): Promise<void> {
+export async function keepEnd(
+  kept: KeptChapters,
+  runner: Runner,
+  step: string,
+  signal?: AbortSignal,
+): Promise<void> {
   const begun = performance.now();
   try {
-    const end = await kept.keep(runner, step);
+    const end = await kept.keep(runner, step, signal, ({ title }) =>
+      say(paint('dim', `saving the end of ${title}`)),
+    );
     if (!end) return;
     const back = `\`kfs lab back ${end.chapter}\` returns to it`;
     say(paint('dim', `saved the end of ${end.title} in ${duration(performance.now() - begun)}; ${back}`));

@@ -32,12 +32,13 @@ export const machinesSuite: Suite = {
         ),
       () => runBook(state, ['--from', GROWN, '--prove'], signal),
       () => assignAddresses(state, ['n1', ...SECOND_AND_THIRD], signal),
-      () => runBook(state, [], signal),
+      // Before the next run, which measures again when the drills are long over.
       async () => {
         const written = await succeeds(state, ['record', 'write', record], signal);
         process.stdout.write(measuredIn(record));
         return written;
       },
+      () => runBook(state, [], signal),
       () => runBook(state, ['--twice'], signal),
       async () =>
         oneTest(await holds('the API never paused for long', signal, async () => longApiPauses(record))),

@@ -308,7 +308,8 @@ export class Lab {
       await this.clearUp();
       const root = dirname(this.paths.root);
       const disks = relative(root, this.paths.machines);
-      await states.keep(name, about, root, parts, disks, copy => heldStill(this.paths, copy), signal);
+      const still = (copy: () => Promise<void>) => heldStill(this.paths, copy);
+      await states.keep(name, about, { ...parts, root, disks, still }, signal);
     });
   }
 

@@ -16,7 +16,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, test } from 'node:test';
 import { diskUse } from '../disks.ts';
-import { KeptStates } from './states.ts';
+import { KeptStates, type RunningLab } from './states.ts';
 
 const MIB = 2 ** 20;
 let folder: string;
@@ -48,16 +48,25 @@ async function writeAt(position: number, bytes: Buffer, size?: number): Promise<
 }
 
 const names = async (states: KeptStates) => (await states.list()).map(({ name }) => name);
-const parts = { copied: ['pki'], linked: ['mirror'] };
-const now = (copy: () => Promise<void>) => copy();
+const running = (still: RunningLab['still'] = copy => copy()): RunningLab => ({
+  root,
+  copied: ['pki'],
+  linked: ['mirror'],
+  disks: 'machines',
+  still,
+});
 
 test('a state comes back as it was: holes, modes, links and what was written while it was being copied', async () => {
   const states = new KeptStates(join(folder, 'kept'));
   await utimes(join(root, 'pki', 'key'), 1e9, 1e9);
-  await states.keep('etcd', {}, root, parts, 'machines', async copy => {
-    await writeAt(900 * MIB + 3, Buffer.from('late'));
-    await copy();
-  });
+  await states.keep(
+    'etcd',
+    {},
+    running(async copy => {
+      await writeAt(900 * MIB + 3, Buffer.from('late'));
+      await copy();
+    }),
+  );
   await writeFile(disk, 'broken');
   const to = join(folder, 'back');
   assert.deepEqual(await states.copyTo('etcd', to), ['machines', 'pki', 'mirror']);
@@ -78,10 +87,14 @@ test('a state comes back as it was: holes, modes, links and what was written whi
 
 test('a piece in which one byte changes after the first reading is kept as it is afterwards', async () => {
   const states = new KeptStates(join(folder, 'kept'));
-  await states.keep('etcd', {}, root, parts, 'machines', async copy => {
-    await writeAt(6 * MIB + 7, Buffer.from('b'));
-    await copy();
-  });
+  await states.keep(
+    'etcd',
+    {},
+    running(async copy => {
+      await writeAt(6 * MIB + 7, Buffer.from('b'));
+      await copy();
+    }),
+  );
   await states.copyTo('etcd', join(folder, 'back'));
   const back = await open(join(folder, 'back/machines/n1/disk0.img'));
   const { buffer } = await back.read(Buffer.alloc(3), 0, 3, 6 * MIB + 6);
@@ -92,7 +105,7 @@ test('a piece in which one byte changes after the first reading is kept as it is
 test('states share what they have in common, and the oldest goes when all are too large', async () => {
   const kept = join(folder, 'kept');
   const states = new KeptStates(kept, 5 * MIB);
-  const keep = (name: string) => states.keep(name, { name }, root, parts, 'machines', now);
+  const keep = (name: string) => states.keep(name, { name }, running());
   await writeAt(100 * MIB, randomBytes(MIB));
   await keep('one');
   const alone = await diskUse([kept]);
@@ -110,39 +123,39 @@ test('states share what they have in common, and the oldest goes when all are to
 test('a save that fails leaves no state and none of its pieces; the one of that name before it stays', async () => {
   const kept = join(folder, 'kept');
   const states = new KeptStates(kept);
-  await states.keep('etcd', {}, root, parts, 'machines', now);
+  await states.keep('etcd', {}, running());
   const before = await diskUse([kept]);
   await writeAt(50 * MIB, randomBytes(65536));
   const full = async (copy: () => Promise<void>) => {
     await copy();
     throw new Error('no space left');
   };
-  await assert.rejects(states.keep('etcd', {}, root, parts, 'machines', full), /no space left/);
+  await assert.rejects(states.keep('etcd', {}, running(full)), /no space left/);
   assert.equal(await diskUse([kept]), before);
   assert.deepEqual(await names(states), ['etcd']);
 });
 
 test('a save ends before the disk is full, and says so', async () => {
   const states = new KeptStates(join(folder, 'kept'), 2 ** 40, Number.MAX_SAFE_INTEGER);
-  await assert.rejects(states.keep('etcd', {}, root, parts, 'machines', now), /is almost full/);
+  await assert.rejects(states.keep('etcd', {}, running()), /is almost full/);
   assert.deepEqual(await names(states), []);
 });
 
 test('programs that a state shares with the folder that it is of count, once for all states', async () => {
   const states = new KeptStates(join(folder, 'kept'), 5 * MIB);
   await writeFile(join(root, 'mirror', 'large'), randomBytes(3 * MIB));
-  for (const name of ['one', 'two']) await states.keep(name, {}, root, parts, 'machines', now);
+  for (const name of ['one', 'two']) await states.keep(name, {}, running());
   assert.deepEqual(await names(states), ['two', 'one']);
   await rm(join(root, 'mirror', 'large'));
   await writeFile(join(root, 'mirror', 'large'), randomBytes(3 * MIB));
-  await states.keep('three', {}, root, parts, 'machines', now);
+  await states.keep('three', {}, running());
   assert.deepEqual(await names(states), ['three']);
 });
 
 test('a damaged piece is never taken for a good one', async () => {
   const kept = join(folder, 'kept');
   const states = new KeptStates(kept);
-  await states.keep('etcd', {}, root, parts, 'machines', now);
+  await states.keep('etcd', {}, running());
   const [piece] = (await readdir(join(kept, '.blocks'))).filter(name => !name.startsWith('.'));
   await writeFile(join(kept, '.blocks', piece!), 'x');
   await assert.rejects(states.copyTo('etcd', join(folder, 'back')));
@@ -150,13 +163,10 @@ test('a damaged piece is never taken for a good one', async () => {
 
 test('a save that is interrupted holds no machine still, and the state of before stays', async () => {
   const states = new KeptStates(join(folder, 'kept'));
-  await states.keep('etcd', { from: 'before' }, root, parts, 'machines', now);
+  await states.keep('etcd', { from: 'before' }, running());
   const never = () => assert.fail('the machines were held still');
   const signal = AbortSignal.abort(new Error('interrupted'));
-  await assert.rejects(
-    states.keep('etcd', {}, root, parts, 'machines', never, signal),
-    /^Error: interrupted$/,
-  );
+  await assert.rejects(states.keep('etcd', {}, running(never), signal), /^Error: interrupted$/);
   assert.deepEqual(await states.list(), [{ name: 'etcd', about: { from: 'before' } }]);
   await states.copyTo('etcd', join(folder, 'back'));
   assert.equal(await readFile(join(folder, 'back', 'pki', 'key'), 'utf8'), 'secret');

@@ -35,6 +35,13 @@ export interface StateParts {
   linked: string[];
 }
 
+export interface RunningLab extends StateParts {
+  root: string;
+  /** Copied first while machines write to them, so that little is left to be copied while `still` holds them. */
+  disks: string;
+  still(copy: () => Promise<void>): Promise<void>;
+}
+
 /** What whoever keeps a state writes beside it, to find it again. */
 export type About = Record<string, string | boolean>;
 
@@ -59,17 +66,11 @@ export class KeptStates {
     return Promise.all(names.map(async name => ({ name, about: JSON.parse(await read(name)) as About })));
   }
 
-  /**
-   * Keeps what is in `root`. `disks` are copied first while machines write to them, so that little is left to be
-   * copied while `still` holds them. `signal` gives the save up, and an older state of this name stays.
-   */
+  /** Keeps what is in `root`. `signal` gives the save up, and an older state of this name stays. */
   async keep(
     name: string,
     about: About,
-    root: string,
-    { copied, linked }: StateParts,
-    disks: string,
-    still: (copy: () => Promise<void>) => Promise<void>,
+    { root, copied, linked, disks, still }: RunningLab,
     signal?: AbortSignal,
   ): Promise<void> {
     await this.#locked(async blocks => {

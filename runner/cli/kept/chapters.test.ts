@@ -27,7 +27,13 @@ test('a run begins at no state that is patched or whose certificates are due, ho
   const states = new KeptStates(join(folder, 'states'));
   const keep = (name: string, renewBy: Date, patched = false) => {
     const about = { ...end, root: paths.root, proven: true, patched, renewBy: renewBy.toISOString() };
-    return states.keep(name, about, paths.root, { copied: [], linked: [] }, 'disks', copy => copy());
+    return states.keep(name, about, {
+      root: paths.root,
+      copied: [],
+      linked: [],
+      disks: 'disks',
+      still: copy => copy(),
+    });
   };
   const found = async () =>
     (await new KeptChapters(paths, false, states).find(manifest, plan, { what: [] }))?.state;

@@ -11,6 +11,7 @@ import { type Globals, globals } from './context.ts';
 import { tellDue } from './due.ts';
 import { EXIT } from './exit.ts';
 import { firstPlan } from './first-plan.ts';
+import { forgetCaughtUp } from './join/absent.ts';
 import { junit } from './junit.ts';
 import { KeptChapters } from './kept/chapters.ts';
 import { keepEnd, restoreIfUnchanged } from './kept/run.ts';
@@ -143,6 +144,7 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
         ),
       );
     const code = await runSeries(runner, begun.selection, options, shown, context);
+    if (code === EXIT.ok) await forgetCaughtUp(runner, context.paths);
     // A machine that nobody knew when we began must be in the plan that was written on the way.
     if (code === EXIT.ok)
       assertMachines({ manifest: runner.manifest(), plan: runner.plan() }, asked.selection.subjects ?? []);

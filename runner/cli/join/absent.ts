@@ -1,7 +1,10 @@
 /** Machines that are off while others join. Nobody waits for them, and their steps run when they're back. */
-import type { Postponed } from '../../../software/os-image/install/postponed.ts';
+import { join } from 'node:path';
+import { folderOf } from '../../../software/os-image/install/folder.ts';
+import { Postponed } from '../../../software/os-image/install/postponed.ts';
 import type { Runner } from '../../run/runner.ts';
 import type { CellRef } from '../../run/subjects.ts';
+import type { StatePaths } from '../../state.ts';
 import { inRounds } from '../rounds.ts';
 import { answering, type Reach } from './answering.ts';
 import { Retries } from './retries.ts';
@@ -11,6 +14,16 @@ const OFF_AFTER_MS = 20_000;
 /** Asking for one that is still off delays new machines, so it's short and rare. */
 const BACK_WITHIN_MS = 5000;
 const ASK_EVERY_MS = 20_000;
+
+/** The reader may have run a step meanwhile. A machine that was installed anew gets all its steps when it joins. */
+function isOver(runner: Runner, { step, subject }: CellRef): boolean {
+  const status = runner.cell(step, subject)?.status;
+  return status === undefined || status === 'done' || status === 'todo';
+}
+
+/** After a run of the reader's own, so that `kfs install status` no longer lists the steps that it has done. */
+export const forgetCaughtUp = (runner: Runner, { root }: StatePaths): Promise<void> =>
+  new Postponed(folderOf(join(root, 'os'))).forget(cell => isOver(runner, cell));
 
 export class Absent {
   readonly #postponed: Postponed;
@@ -46,15 +59,10 @@ export class Absent {
 
   async catchUp(runner: Runner, names: string[], run: (cells: CellRef[]) => Promise<boolean>): Promise<void> {
     const missed = await this.#postponed.of(names);
-    // The reader may have run a step meanwhile. A machine that was installed anew gets all its steps when it joins.
-    const left = () =>
-      missed.filter(({ step, subject }) => {
-        const status = runner.cell(step, subject)?.status;
-        return status !== undefined && status !== 'done' && status !== 'todo';
-      });
+    const left = () => missed.filter(cell => !isOver(runner, cell));
     const wasBehind = left().length > 0;
     if (await inRounds(left, run)) {
-      await this.#postponed.forget(names);
+      await this.#postponed.forget(({ subject }) => names.includes(subject));
       if (wasBehind) this.#tell(`${names.join(', ')} ${names.length > 1 ? 'have' : 'has'} caught up`);
     } else this.#tell(`${names.join(', ')} couldn't catch up yet. ${this.#retries.failed(names.join())}`);
   }

@@ -12,6 +12,7 @@ import type { CellRef } from '../../run/subjects.ts';
 import { testPlan } from '../../run/testing/book.ts';
 import { MemoryRunner, memoryManifest, memoryStep } from '../../server/testing/memory-runner.ts';
 import { statePaths } from '../../state.ts';
+import { forgetCaughtUp } from './absent.ts';
 import { Newcomers } from './newcomers.ts';
 import { waitingMachines } from './waiting.ts';
 
@@ -53,7 +54,7 @@ async function installed(t: TestContext, rounds: CellRef[][], outcomes: boolean[
       }),
     });
   const waiting = (plan = PLAN) => waitingMachines(join(root, 'os'), plan);
-  return { newcomers: restarted(), restarted, runner, ran, said, waiting, off };
+  return { newcomers: restarted(), restarted, runner, ran, said, waiting, off, root };
 }
 
 const cell = (step: string): CellRef => ({ step, subject: 'n2' });
@@ -170,6 +171,15 @@ for (const [status, how] of [
     await look();
     assert.deepEqual([ran.length, (await waiting()).behind], [1, []]);
   });
+
+test("a run of the reader's own takes the steps that it has done off the list", async t => {
+  const { runner, waiting, root } = await joinedWithout(t);
+  await forgetCaughtUp(runner, statePaths(root));
+  assert.deepEqual((await waiting()).behind, ['n1']);
+  runner.put({ ...LIST, status: 'done', reason: '' });
+  await forgetCaughtUp(runner, statePaths(root));
+  assert.deepEqual((await waiting()).behind, []);
+});
 
 test('nobody waits for a machine that has left the plan', async t => {
   const { waiting } = await joinedWithout(t);

@@ -16,6 +16,6 @@ test('a step that is missed twice is noted once, and each machine catches up by 
   await postponed.add([first]);
   await postponed.add([first, second]);
   assert.deepEqual(await postponed.of(['n1', 'n2']), [first, second]);
-  await postponed.forget(['n1']);
+  await postponed.forget(({ subject }) => subject === 'n1');
   assert.deepEqual(await postponed.of(['n1', 'n2']), [second]);
 });

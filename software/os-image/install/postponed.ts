@@ -29,9 +29,10 @@ export class Postponed {
     await replaceJson(this.#file, [...others, ...steps]);
   }
 
-  async forget(machines: string[]): Promise<void> {
-    const others = (await this.#read()).filter(({ subject }) => !machines.includes(subject));
-    await replaceJson(this.#file, others);
+  async forget(isOver: (postponed: PostponedStep) => boolean): Promise<void> {
+    const all = await this.#read();
+    const left = all.filter(one => !isOver(one));
+    if (left.length < all.length) await replaceJson(this.#file, left);
   }
 
   async #read(): Promise<PostponedStep[]> {

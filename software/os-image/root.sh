@@ -39,6 +39,8 @@ mount -t tmpfs tmpfs "$root/var/tmp"
 chroot "$root" dracut --force --reproducible --no-hostonly --no-hostonly-cmdline --compress "zstd -10" \
   --modules "$modules" --kver "$kernel" /boot/initrd >/out/dracut.log 2>&1
 umount "$root/var/tmp"
+# Debian doesn't compile the modules of Ceph's manager, and the manager would do that for each of them at every start.
+PYTHONHASHSEED=0 chroot "$root" python3 -B -m compileall -q --invalidation-mode=checked-hash /usr/share/ceph/mgr
 umount --lazy "$root/dev" "$root/sys" "$root/proc"
 
 install -m 0644 "$root/boot/initrd" /out/initrd
@@ -52,7 +54,6 @@ install -m 0755 "$root/usr/bin/ignition-validate" /out/ignition-validate
 # Kernel and initrd live on the ESP; the rest of what goes is of no use to a machine.
 rm -rf "$root"/boot/{initrd,vmlinuz,System.map}* "$root"/{initrd.img,vmlinuz}* "$root"/usr/share/lintian \
   "$root"/var/cache/{apt,debconf}/* "$root"/var/lib/apt/lists/* "$root"/var/log/{*.log,apt}
-find "$root/usr" -name __pycache__ -type d -prune -exec rm -rf {} +
 # One date for all: the image does not depend on the day it is made.
 find "$root" -xdev -newermt "@$SOURCE_DATE_EPOCH" -exec touch --no-dereference --date="@$SOURCE_DATE_EPOCH" {} +
 du --summarize --block-size=1M "$root" | cut -f1 >/out/root.mib

@@ -2,11 +2,16 @@
 
 import type { Suite } from '../../runner/cli/test/suite.ts';
 import { inLab } from './book-lab.ts';
+import { succeeds, sumOf } from './book-run.ts';
 import { inFreshLab } from './fresh-lab.ts';
 
 export const labBuildSuite: Suite = {
   name: 'lab-build',
   about:
     "the lab's kernel and the operating system's image, if the cache does not have them (a quarter of an hour)",
-  run: inLab(({ signal }) => inFreshLab('lab-build', { signal }, async (_state, up) => up)),
+  run: inLab(({ signal }) =>
+    inFreshLab('lab-build', { signal }, async (state, up) =>
+      sumOf(up, await succeeds(state, ['image', 'build'], signal)),
+    ),
+  ),
 };

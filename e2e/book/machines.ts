@@ -1,12 +1,14 @@
 /**
- * Slow: a cluster grows. Two more machines come to the first one, and then the drills in which each of the three fails. In
- * the end, nothing is left to do.
+ * Slow: a cluster of three, with the drills in which each machine fails. It grows from one machine, or has all three from
+ * the beginning. In the end, nothing is left to do.
  */
 import { join } from 'node:path';
-import type { Suite } from '../../runner/cli/test/suite.ts';
+import type { Counts, Suite } from '../../runner/cli/test/suite.ts';
 import { assignAddresses } from './addresses.ts';
-import { oneTest, runBook, succeeds } from './book-run.ts';
+import { inLab } from './book-lab.ts';
+import { inTurn, oneTest, runBook, succeeds } from './book-run.ts';
 import { onCluster } from './cluster.ts';
+import { inFreshLab } from './fresh-lab.ts';
 import { whileWriting } from './growing.ts';
 import { longApiPauses, measuredIn } from './measured.ts';
 import { addMachines } from './power-on.ts';
@@ -33,15 +35,41 @@ export const machinesSuite: Suite = {
       () => runBook(state, ['--from', GROWN, '--prove'], signal),
       () => assignAddresses(state, ['n1', ...SECOND_AND_THIRD], signal),
       // Before the next run, which measures again when the drills are long over.
-      async () => {
-        const written = await succeeds(state, ['record', 'write', record], signal);
-        process.stdout.write(measuredIn(record));
-        return written;
-      },
+      () => writeRecord(state, record, signal),
       () => runBook(state, [], signal),
       () => runBook(state, ['--twice'], signal),
-      async () =>
-        oneTest(await holds('the API never paused for long', signal, async () => longApiPauses(record))),
+      () => apiWasThere(record, signal),
     ];
   }),
 };
+
+export const threeSuite: Suite = {
+  name: 'three',
+  full: true,
+  minutes: 120,
+  about: 'the whole book from empty disks, with three machines in the plan from the first page on',
+  run: inLab(context =>
+    inFreshLab('three', context, state => {
+      const { signal, output } = context;
+      const record = join(output, 'record.json');
+      return inTurn([
+        () => addMachines(state, [String(SECOND_AND_THIRD.length)], [], signal),
+        () => runBook(state, ['--to', 'plan'], signal),
+        () =>
+          runBook(state, ['--from', 'plan-show', '--prove', '--destroy', 'n1', ...SECOND_AND_THIRD], signal),
+        () => writeRecord(state, record, signal),
+        () => runBook(state, ['--twice'], signal),
+        () => apiWasThere(record, signal),
+      ]);
+    }),
+  ),
+};
+
+async function writeRecord(state: string, record: string, signal: AbortSignal): Promise<Counts> {
+  const written = await succeeds(state, ['record', 'write', record], signal);
+  process.stdout.write(measuredIn(record));
+  return written;
+}
+
+const apiWasThere = async (record: string, signal: AbortSignal): Promise<Counts> =>
+  oneTest(await holds('the API never paused for long', signal, async () => longApiPauses(record)));

@@ -9,7 +9,7 @@ import { headlessSuite } from '../../../e2e/book/headless.ts';
 import { joiningSuite } from '../../../e2e/book/joining.ts';
 import { labBookSuite } from '../../../e2e/book/lab-book.ts';
 import { labBuildSuite } from '../../../e2e/book/lab-build.ts';
-import { machinesSuite } from '../../../e2e/book/machines.ts';
+import { machinesSuite, threeSuite } from '../../../e2e/book/machines.ts';
 import { pcSuite, workersSuite } from '../../../e2e/book/workers.ts';
 import { killedSuite } from '../../../e2e/killed/suite.ts';
 import { mistakesSuite } from '../../../e2e/mistakes/suite.ts';
@@ -103,6 +103,7 @@ export const SUITES: Suite[] = [
     minutes: NETWORK_MINUTES,
   }),
   machinesSuite,
+  threeSuite,
   joiningSuite,
   workersSuite,
   pcSuite,

@@ -144,10 +144,10 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
         ),
       );
     const code = await runSeries(runner, begun.selection, options, shown, context);
-    if (code === EXIT.ok) await forgetCaughtUp(runner, context.paths);
+    if (code !== EXIT.ok) return code;
+    await forgetCaughtUp(runner, context.paths);
     // A machine that nobody knew when we began must be in the plan that was written on the way.
-    if (code === EXIT.ok)
-      assertMachines({ manifest: runner.manifest(), plan: runner.plan() }, asked.selection.subjects ?? []);
+    assertMachines({ manifest: runner.manifest(), plan: runner.plan() }, asked.selection.subjects ?? []);
     return code;
   } finally {
     await runner.close();

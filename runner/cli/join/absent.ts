@@ -21,9 +21,14 @@ function isOver(runner: Runner, { step, subject }: CellRef): boolean {
   return status === undefined || status === 'done' || status === 'todo';
 }
 
-/** After a run of the reader's own, so that `kfs install status` no longer lists the steps that it has done. */
+/**
+ * After a run of the reader's own, so that `kfs install status` no longer lists the steps that it has done. A step that
+ * this book lacks stays, because the run may be of another book.
+ */
 export const forgetCaughtUp = (runner: Runner, { root }: StatePaths): Promise<void> =>
-  new Postponed(folderOf(join(root, 'os'))).forget(cell => isOver(runner, cell));
+  new Postponed(folderOf(join(root, 'os'))).forget(
+    cell => runner.cell(cell.step, cell.subject) !== undefined && isOver(runner, cell),
+  );
 
 export class Absent {
   readonly #postponed: Postponed;

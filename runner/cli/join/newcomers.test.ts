@@ -181,6 +181,12 @@ test("a run of the reader's own takes the steps that it has done off the list", 
   assert.deepEqual((await waiting()).behind, []);
 });
 
+test('a run of another book leaves the list as it is', async t => {
+  const { waiting, root } = await joinedWithout(t);
+  await forgetCaughtUp(new MemoryRunner(memoryManifest([memoryStep('other')])), statePaths(root));
+  assert.deepEqual((await waiting()).behind, ['n1']);
+});
+
 test('nobody waits for a machine that has left the plan', async t => {
   const { waiting } = await joinedWithout(t);
   assert.deepEqual((await waiting({ ...PLAN, machines: PLAN.machines.slice(1) })).behind, []);

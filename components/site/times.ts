@@ -30,6 +30,7 @@ export interface Times {
   longest: StepTime[];
   /** What steps printed, by step. */
   outputs: Record<string, string>;
+  figures: NonNullable<RunRecord['figures']>;
 }
 
 /** Steps of an older text do not count: their time is of something else. */
@@ -61,6 +62,7 @@ export function timesOf(
       .sort((a, b) => b.ms - a.ms)
       .slice(0, longest),
     outputs: Object.fromEntries(current.map(({ id }) => [id, record.steps[id]?.output ?? ''])),
+    figures: record.figures ?? {},
   };
 }
 

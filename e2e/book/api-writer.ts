@@ -17,6 +17,8 @@ export interface Write {
   at: number;
   /** Until the acknowledgement, with all tries. */
   ms: number;
+  /** More than one if the API refused the write, or didn't answer. */
+  tries: number;
   /** The API had a smaller number than the last one that it had acknowledged. */
   lost: boolean;
 }
@@ -63,8 +65,9 @@ process.stdin.on('end', () => process.exit()).resume();
 for (let number = 1; ; number++) {
   const at = Date.now();
   let before: number | undefined;
-  while (before === undefined) before = await write(number).catch(() => sleep(AGAIN_MS, undefined));
-  const written: Write = { at, ms: Date.now() - at, lost: before < number - 1 };
+  let tries = 0;
+  for (; before === undefined; tries++) before = await write(number).catch(() => sleep(AGAIN_MS, undefined));
+  const written: Write = { at, ms: Date.now() - at, tries, lost: before < number - 1 };
   process.stdout.write(`${JSON.stringify(written)}\n`);
   await sleep(EVERY_MS);
 }

@@ -8,16 +8,19 @@ import { readJournal } from '../../runner/journal/read-journal.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import type { Write } from './api-writer.ts';
 import { oneTest, sumOf } from './book-run.ts';
+import type { Tell } from './figures.ts';
 
 const PAUSE_MS = 1000;
+const SAVE_MS = 10_000;
 const NAMED = 5;
 
 /** Adds one test to those of `grow`: the API has taken writes meanwhile, and has lost none. */
-export async function whileWriting(state: string, grow: () => Promise<Counts>): Promise<Counts> {
+export async function whileWriting(state: string, tell: Tell, grow: () => Promise<Counts>): Promise<Counts> {
   const program = [process.execPath, join(import.meta.dirname, 'api-writer.ts'), state];
   const writer = spawn(join(CHECKOUT, 'kfs'), ['--state', state, 'lab', 'exec', '--', ...program], {
     stdio: ['pipe', 'pipe', 'inherit'],
   });
+  const begun = Date.now();
   const printed = text(writer.stdout);
   const grown = await grow().finally(() => writer.stdin.end());
   const writes = (await printed)
@@ -27,30 +30,56 @@ export async function whileWriting(state: string, grow: () => Promise<Counts>): 
   const journal = readJournal(statePaths(state));
   try {
     const events = Array.from(journal.events(), ({ event }) => event);
-    process.stdout.write(pausesIn(writes, events));
+    tell(
+      pausesIn(
+        writes,
+        events.filter(({ at }) => at >= begun),
+      ),
+    );
   } finally {
     journal.close();
   }
   return sumOf(grown, oneTest(writes.length > 0 && !writes.some(({ lost }) => lost)));
 }
 
-/** Names the longest writes, each with the step that ran when it began. */
-export function pausesIn(writes: Write[], events: JournalEvent[]): string {
+/** Names the longest writes, each with the step that had begun last. Leaves out those during a save of the lab. */
+export function pausesIn(all: Write[], events: JournalEvent[]): string {
   const begun = events.filter(event => event.type === 'run.started');
-  const ends = new Map(
-    events.flatMap(event => (event.type === 'run.finished' ? [[event.run, event.at]] : [])),
-  );
+  const saves = savesIn(events);
+  const writes = all.filter(({ at }) => !saves.some(({ from, to }) => from <= at && at < to));
   const longest = writes
     .toSorted((one, other) => other.ms - one.ms)
     .slice(0, NAMED)
-    .map(({ at, ms }) => {
-      const running = begun.findLast(one => one.at <= at && at <= (ends.get(one.run) ?? at));
-      const when = running
-        ? `during ${running.step}`
-        : 'between steps, where the lab stands still to save a chapter';
-      return `  ${(ms / 1000).toFixed(1)} s ${when}\n`;
-    });
-  const lost = writes.filter(write => write.lost).length;
+    .map(
+      ({ at, ms }) =>
+        `  ${(ms / 1000).toFixed(1)} s during ${begun.findLast(one => one.at <= at)?.step ?? 'no step'}\n`,
+    );
+  const lost = all.filter(write => write.lost).length;
+  const repeated = writes.filter(({ tries }) => tries > 1).length;
   const slow = writes.filter(({ ms }) => ms >= PAUSE_MS).length;
-  return `\n${writes.length} writes to the API, ${lost} lost, ${slow} took a second or more; the longest:\n${longest.join('')}`;
+  const left = all.length - writes.length;
+  return [
+    `${all.length} writes to the API, ${lost} lost\n`,
+    left > 0 ? `${left} not timed, because the lab was saving its disks\n` : '',
+    `${repeated} failed and had to be repeated\n`,
+    `${slow} took a second or more; the longest:\n`,
+    ...longest,
+  ].join('');
+}
+
+/** A run of the book stops between two steps for only one reason: it saves the end of a chapter, and the machines stand still. */
+function savesIn(events: JournalEvent[]): { from: number; to: number }[] {
+  const running = new Set<string>();
+  const saves: { from: number; to: number }[] = [];
+  let from = Number.POSITIVE_INFINITY;
+  for (const event of events) {
+    if (event.type === 'run.started') {
+      if (running.size === 0 && event.at - from >= SAVE_MS) saves.push({ from, to: event.at });
+      running.add(event.run);
+    } else if (event.type === 'run.finished') {
+      running.delete(event.run);
+      from = event.at;
+    }
+  }
+  return saves;
 }

@@ -8,6 +8,7 @@ import { assignAddresses } from './addresses.ts';
 import { inLab } from './book-lab.ts';
 import { inTurn, oneTest, runBook, succeeds } from './book-run.ts';
 import { onCluster } from './cluster.ts';
+import { figure } from './figures.ts';
 import { inFreshLab } from './fresh-lab.ts';
 import { whileWriting } from './growing.ts';
 import { longApiPauses, measuredIn } from './measured.ts';
@@ -29,7 +30,7 @@ export const machinesSuite: Suite = {
     return [
       () => addMachines(state, [String(SECOND_AND_THIRD.length)], [], signal),
       () =>
-        whileWriting(state, () =>
+        whileWriting(state, figure(output, 'growing'), () =>
           runBook(state, ['--to', GROWN, '--prove', '--destroy', ...SECOND_AND_THIRD], signal),
         ),
       () => runBook(state, ['--from', GROWN, '--prove'], signal),

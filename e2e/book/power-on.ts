@@ -7,11 +7,11 @@ import { processorsIn } from '../../lab/machine/balance.ts';
 import { end } from '../../lab/testing/installation.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import type { Counts } from '../../runner/cli/test/suite.ts';
-import { duration } from '../../runner/duration.ts';
 import { loadPlan } from '../../runner/plan/load.ts';
 import { readCells } from '../../runner/run/read-cells.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
-import { inTurn, succeeds, sumOf } from './book-run.ts';
+import { inTurn, oneTest, succeeds, sumOf } from './book-run.ts';
+import { print, type Tell } from './figures.ts';
 
 /** What a machine has reached when the check of this step has passed. */
 const REACHED = { 'os-first-contact': 'installed', 'ceph-osd': 'disk in use', 'node-kubelet': 'Ready' };
@@ -32,7 +32,12 @@ export const addMachines = (
   ]);
 
 /** The runner installs them over the network, and then runs the book's steps on them. */
-export async function joinWithRunner(state: string, names: string[], signal: AbortSignal): Promise<Counts> {
+export async function joinWithRunner(
+  state: string,
+  names: string[],
+  signal: AbortSignal,
+  tell = print,
+): Promise<Counts> {
   const armed = await inTurn(
     names.map(name => () => succeeds(state, ['install', 'arm', name, '--join'], signal)),
   );
@@ -45,7 +50,7 @@ export async function joinWithRunner(state: string, names: string[], signal: Abo
     await listening(server.stdout);
     const late = AbortSignal.any([signal, AbortSignal.timeout(JOIN_LIMIT_MS)]);
     const join = () => succeeds(state, ['install', 'join', '--once'], late);
-    return sumOf(armed, await timedFromPowerOn(state, names, signal, join));
+    return sumOf(armed, await timedFromPowerOn(state, names, signal, join, tell));
   } finally {
     await end(server);
   }
@@ -68,6 +73,7 @@ export async function timedFromPowerOn(
   names: string[],
   signal: AbortSignal,
   join: () => Promise<Counts>,
+  tell: Tell = print,
 ): Promise<Counts> {
   const [begun, before] = [Date.now(), ticks()];
   const joined = await inTurn([
@@ -77,28 +83,25 @@ export async function timedFromPowerOn(
   if (joined.failed > 0) return joined;
   const after = ticks();
   const busy = Math.round(100 * (1 - (after.idle - before.idle) / (after.all - before.all)));
-  process.stdout.write(
-    `\nfrom the power button to the last step: ${duration(Date.now() - begun)}, processors ${busy} % busy\n`,
-  );
-  return sumOf(joined, await reachedSince(begun, state, names));
+  const last = `last step after ${seconds(Date.now() - begun)}, processors ${busy}% busy\n`;
+  const reached = await reachedSince(begun, state, names);
+  tell(reached.map(({ line }) => line).join('') + last);
+  return sumOf(joined, ...reached.map(({ all }) => oneTest(all)));
 }
 
-async function reachedSince(begun: number, state: string, names: string[]): Promise<Counts> {
+const seconds = (ms: number): string => `${Math.round(ms / 1000)} s`;
+
+async function reachedSince(begun: number, state: string, names: string[]) {
   const paths = statePaths(state);
   const cells = readCells({ manifest: await compileBook(CHECKOUT), plan: loadPlan(paths.plan), paths });
-  const counts = { passed: 0, failed: 0, skipped: 0 };
-  for (const name of names) {
+  return names.map(name => {
     const times = Object.entries(REACHED).map(([id, what]) => {
       const at = cells.find(({ step, subject }) => step === id && subject === name)?.provenAt ?? 0;
       return { what, ms: at - begun };
     });
-    const said = times.map(({ what, ms }) =>
-      ms > 0 ? `${what} after ${Math.round(ms / 1000)} s` : `never ${what}`,
-    );
-    process.stdout.write(`  ${name}: ${said.join(', ')}\n`);
-    counts[times.every(({ ms }) => ms > 0) ? 'passed' : 'failed']++;
-  }
-  return counts;
+    const said = times.map(({ what, ms }) => (ms > 0 ? `${what} after ${seconds(ms)}` : `never ${what}`));
+    return { line: `${name}: ${said.join(', ')}\n`, all: times.every(({ ms }) => ms > 0) };
+  });
 }
 
 /** Of all the host's processors. */

@@ -5,14 +5,15 @@ import { promisify } from 'node:util';
 import type { Counts } from '../../runner/cli/test/suite.ts';
 import { statePaths } from '../../runner/state.ts';
 import { inTurn, succeeds, sumOf } from './book-run.ts';
+import type { Tell } from './figures.ts';
 import { joinWithRunner } from './power-on.ts';
 
-export const replace = (state: string, name: string, signal: AbortSignal): Promise<Counts> =>
+export const replace = (state: string, name: string, signal: AbortSignal, tell?: Tell): Promise<Counts> =>
   inTurn([
     () => expireToken(state),
     () => succeeds(state, ['lab', 'power', name, 'cut'], signal),
     () => succeeds(state, ['lab', 'wipe', name], signal),
-    () => joinWithRunner(state, [name], signal),
+    () => joinWithRunner(state, [name], signal, tell),
   ]);
 
 /** Deletes the token for new nodes, as the cluster does a day after the last one has joined. */

@@ -5,6 +5,7 @@
 import type { Suite } from '../../runner/cli/test/suite.ts';
 import { succeeds } from './book-run.ts';
 import { onCluster } from './cluster.ts';
+import { figure } from './figures.ts';
 import { addMachines, joinWithRunner } from './power-on.ts';
 import { replace } from './replace.ts';
 
@@ -15,12 +16,12 @@ export const workersSuite: Suite = {
   full: true,
   minutes: 65,
   about: 'one machine joins, then three at once; one is replaced by a blank one, and then taken out',
-  run: onCluster('workers', (state, { signal }) => [
+  run: onCluster('workers', (state, { signal, output }) => [
     () => addMachines(state, [WORKER], [], signal),
-    () => joinWithRunner(state, ['n2'], signal),
+    () => joinWithRunner(state, ['n2'], signal, figure(output, 'one-joins')),
     () => addMachines(state, [WORKER, WORKER, WORKER], [], signal),
-    () => joinWithRunner(state, ['n3', 'n4', 'n5'], signal),
-    () => replace(state, 'n5', signal),
+    () => joinWithRunner(state, ['n3', 'n4', 'n5'], signal, figure(output, 'three-join')),
+    () => replace(state, 'n5', signal, figure(output, 'one-replaces')),
     () => succeeds(state, ['lab', 'power', 'n5', 'cut'], signal),
     () => succeeds(state, ['plan', 'remove', 'n5'], signal),
   ]),

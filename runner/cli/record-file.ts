@@ -18,6 +18,10 @@ export const recordSchema = z.object({
   versions: z.record(z.string(), z.string()).optional(),
   /** How long one build of etcd takes from nothing, and on which kind of host: the unit of "Times and sizes". */
   unit: z.object({ ms: z.number(), host: z.string() }).optional(),
+  /** What slow suites have measured around the steps, by name: the text that they printed. */
+  figures: z
+    .record(z.string(), z.object({ recordedAt: z.string(), host: z.string(), text: z.string() }))
+    .optional(),
   steps: z.record(
     z.string(),
     z.object({

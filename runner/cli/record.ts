@@ -16,7 +16,10 @@ host on which the step ran. To show a new record in the pages:
   kfs record accept /tmp/record.json      put it into content/record.json
 
 Then commit content/record.json. Steps that are missing in FILE keep their older
-record. Steps that the book no longer has are removed from content/record.json.`;
+record. Steps that the book no longer has are removed from content/record.json.
+
+The slow suites of kfs test also write figures, such as the time until a new
+machine is ready. Accept their files in the same way.`;
 
 export function register(program: Command): void {
   const record = program
@@ -77,8 +80,10 @@ async function accept(file: string, book: string): Promise<void> {
     if (isTaken) taken++;
   }
   const { unit } = older ?? {};
-  writeRecord(target, { ...fresh, ...(unit ? { unit } : {}), steps });
+  const figures = (older?.figures ?? fresh.figures) && { ...older?.figures, ...fresh.figures };
+  writeRecord(target, { ...older, ...fresh, ...(unit && { unit }), ...(figures && { figures }), steps });
   process.stdout.write(`${taken} of ${manifest.steps.length} steps recorded in ${target}\n`);
+  if (fresh.figures) process.stdout.write(`new figures: ${Object.keys(fresh.figures).join(', ')}\n`);
 }
 
 /** With its own date and host: those of the file's head become another run's. */

@@ -13,7 +13,7 @@ import { renderState } from '../../plan/render.ts';
 import type { StatePaths } from '../../state.ts';
 import { BOOK_FOLDER, type Globals, globals } from '../context.ts';
 import { resettle } from '../kept/resettle.ts';
-import { shellWord } from '../shell-word.ts';
+import { deliver, hasArrived } from './deliver.ts';
 import { anyControl, atAll, TARGET, untilServed } from './in-cluster.ts';
 import { copyState, INDEX, parcels, SHARED, STATE } from './parcels.ts';
 
@@ -42,16 +42,10 @@ async function goAway({ paths, json }: Globals): Promise<void> {
     const machine = await anyControl(paths);
     await machine.run(`sudo install --directory --mode=0700 ${SHARED}`);
     const there = parseSums(await machine.run(`sudo cat ${SHARED}/mirror/${INDEX} 2>/dev/null || true`));
-    for (const { what, name, into, id, files, outdated = [] } of await parcels(paths, there)) {
-      const mark = `${SHARED}/.sent-${name}`;
-      if ((await machine.run(`sudo cat ${mark} 2>/dev/null || true`)).trim() === id) continue;
-      tell(`sending ${what} to the cluster`);
-      const store = into.includes('.tar')
-        ? `sudo tee ${SHARED}/${into} >/dev/null`
-        : `sudo mkdir --parents ${SHARED}/${into} && sudo tar --extract --directory=${SHARED}/${into}`;
-      await machine.send(files, `${store} && echo ${id} | sudo tee ${mark} >/dev/null`);
-      const old = outdated.map(file => shellWord(`${SHARED}/${into}/${file}`));
-      if (old.length > 0) await machine.run(`sudo rm --force ${old.join(' ')}`);
+    for (const parcel of await parcels(paths, there)) {
+      if (await hasArrived(machine, parcel)) continue;
+      tell(`sending ${parcel.what} to the cluster`);
+      await deliver(machine, parcel);
     }
     tell('sending the plan, the keys, and the progress');
     foldIntoOneFile(paths.journal);

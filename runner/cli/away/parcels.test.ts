@@ -36,14 +36,14 @@ test("the state goes without the root's key and with the paths of the place that
   }
 });
 
-test('of the software, only what has changed is sent, and the list of all files comes last', async () => {
+test('of the software, only what has changed is sent', async () => {
   const mirror = mkdtempSync(join(tmpdir(), 'kfs-away-'));
   const [old, current] = ['a', 'b'].map(digit => digit.repeat(64)) as [string, string];
   try {
     writeFileSync(join(mirror, 'SHA256SUMS'), `${current}  etcd/etcd\n${current}  etcd/etcdctl\n`);
     const there = { 'etcd/etcd': current, 'etcd/etcdctl': old, 'etcd/former': old };
     const { files, outdated } = await softwareParcel(mirror, there);
-    assert.deepEqual(files, [`--directory=${mirror}`, 'etcd/etcdctl', 'SHA256SUMS']);
+    assert.deepEqual(files, [`--directory=${mirror}`, 'etcd/etcdctl']);
     assert.deepEqual(outdated, ['etcd/former']);
   } finally {
     rmSync(mirror, { recursive: true, force: true });

@@ -29,6 +29,10 @@ export interface Parcel {
   id: string;
   /** Arguments of tar that name the files. */
   files: string[];
+  /** The same for a list of the files. It goes last, because it must not name files that haven't arrived. */
+  list?: string[];
+  /** Builds and saved labs make hard links to these files at any time. tar takes that for a change. */
+  linked?: boolean;
   /** Files that are no longer needed there. */
   outdated?: string[];
 }
@@ -57,6 +61,7 @@ export async function parcels(paths: StatePaths, there: Sums): Promise<Parcel[]>
       into: '.',
       id: idOf(image, loaders, formatSums(await readSums(join(cacheFolder(), image, INDEX)))),
       files: [`--directory=${cacheFolder()}`, ...IMAGE_PARTS.map(name => join(image, name)), loaders],
+      linked: true,
     },
     await softwareParcel(paths.mirror, there),
   ];
@@ -71,8 +76,9 @@ export async function softwareParcel(mirror: string, there: Sums): Promise<Parce
     name: 'mirror',
     into: 'mirror',
     id: idOf(formatSums(here)),
-    // The list last: it must not name files that haven't arrived.
-    files: [`--directory=${mirror}`, ...changed, INDEX],
+    files: changed.length > 0 ? [`--directory=${mirror}`, ...changed] : [],
+    list: [`--directory=${mirror}`, INDEX],
+    linked: true,
     outdated: Object.keys(there).filter(name => !(name in here)),
   };
 }

@@ -3,6 +3,9 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { KfsError } from '../../errors.ts';
 import type { StatePaths } from '../../state.ts';
 
+/** The status of tar if a file's time has changed while it was read. */
+const CHANGED = 1;
+
 export class Remote {
   readonly #words: string[];
   readonly name: string;
@@ -28,13 +31,19 @@ export class Remote {
     return printed;
   }
 
-  /** tar here, and the script there reads the archive. */
-  async send(files: string[], script: string): Promise<void> {
-    const tar = spawn('tar', ['--create', '--file=-', ...files], { stdio: ['ignore', 'pipe', 'inherit'] });
+  /** tar here, and the script there reads the archive. `linked`: the files' contents stay the same, but their times may not. */
+  async send(files: string[], script: string, linked = false): Promise<void> {
+    const quiet = linked ? ['--warning=no-file-changed'] : [];
+    const tar = spawn('tar', ['--create', '--file=-', ...quiet, ...files], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
     const ssh = this.#ssh(script, 'pipe', 'inherit');
     tar.stdout.pipe(ssh.stdin!);
     ssh.stdin!.on('error', () => {}); // its status says why
-    await Promise.all([succeeds(tar, 'tar'), succeeds(ssh, `sending files to ${this.name}`)]);
+    await Promise.all([
+      succeeds(tar, 'tar', linked ? CHANGED : 0),
+      succeeds(ssh, `sending files to ${this.name}`),
+    ]);
   }
 
   /** The script there writes an archive, which is unpacked here. */
@@ -54,11 +63,11 @@ export class Remote {
   }
 }
 
-async function succeeds(child: ChildProcess, what: string): Promise<void> {
+async function succeeds(child: ChildProcess, what: string, harmless = 0): Promise<void> {
   const status = await new Promise<number>((resolve, reject) => {
     child.once('error', reject).once('close', code => resolve(code ?? 1));
   });
-  if (status !== 0)
+  if (status !== 0 && status !== harmless)
     throw new KfsError('refused', `${what} failed with status ${status}`, {
       next: 'correct what it says, then run the same command again',
     });

@@ -1,0 +1,59 @@
+/** Real archives, into a folder of this host. */
+import assert from 'node:assert/strict';
+import { linkSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { formatSums } from '../../../software/sums.ts';
+import { statePaths } from '../../state.ts';
+import { deliver, hasArrived } from './deliver.ts';
+import { INDEX, softwareParcel } from './parcels.ts';
+import { Remote } from './remote.ts';
+
+class Here extends Remote {
+  /** A script that runs before each of the others. */
+  first = '';
+
+  override argv(script: string): string[] {
+    return ['bash', '-c', `sudo() { "$@"; }\n${this.first}\n${script}`];
+  }
+}
+
+/** The mirror's list names a file that is larger than any pipe, and one that isn't there yet. */
+async function mirrorAndCluster(t: TestContext) {
+  const root = mkdtempSync(join(tmpdir(), 'kfs-deliver-'));
+  t.after(() => rmSync(root, { recursive: true, force: true }));
+  const [mirror, shared] = [join(root, 'mirror'), join(root, 'shared')];
+  mkdirSync(mirror);
+  writeFileSync(join(mirror, 'large'), Buffer.alloc(2 ** 24));
+  writeFileSync(join(mirror, INDEX), formatSums({ large: 'a'.repeat(64), small: 'b'.repeat(64) }));
+  const parcel = await softwareParcel(mirror, {});
+  return { root, mirror, shared, parcel, machine: new Here('n1', statePaths(root)) };
+}
+
+test("software that couldn't be read doesn't count as sent, and the cluster's list doesn't name it", async t => {
+  const { mirror, shared, parcel, machine } = await mirrorAndCluster(t);
+  await assert.rejects(deliver(machine, parcel, shared), /tar failed with status 2/);
+  assert.deepEqual(readdirSync(join(shared, 'mirror')), ['large']);
+  assert.equal(await hasArrived(machine, parcel, shared), false);
+
+  writeFileSync(join(mirror, 'small'), '');
+  await deliver(machine, parcel, shared);
+  assert.deepEqual(readdirSync(join(shared, 'mirror')).sort(), [INDEX, 'large', 'small']);
+  assert.equal(await hasArrived(machine, parcel, shared), true);
+});
+
+test('a lab may save its state while the software is being sent', async t => {
+  const { root, mirror, shared, parcel, machine } = await mirrorAndCluster(t);
+  writeFileSync(join(mirror, 'small'), '');
+  machine.first = 'sleep 0.5';
+  let saves = 0;
+  const saving = setInterval(() => linkSync(join(mirror, 'large'), join(root, `save-${saves++}`)), 20);
+  try {
+    await deliver(machine, parcel, shared);
+  } finally {
+    clearInterval(saving);
+  }
+  assert.equal(statSync(join(shared, 'mirror', 'large')).size, 2 ** 24);
+  assert.equal(await hasArrived(machine, parcel, shared), true);
+});

@@ -3,7 +3,7 @@
  * so these suites give the times in the chapter Zero touch.
  */
 import type { Suite } from '../../runner/cli/test/suite.ts';
-import { succeeds } from './book-run.ts';
+import { runBook, succeeds } from './book-run.ts';
 import { onCluster } from './cluster.ts';
 import { figure } from './figures.ts';
 import { addMachines, joinWithRunner } from './power-on.ts';
@@ -24,6 +24,8 @@ export const workersSuite: Suite = {
     () => replace(state, 'n5', signal, figure(output, 'one-replaces')),
     () => succeeds(state, ['lab', 'power', 'n5', 'cut'], signal),
     () => succeeds(state, ['plan', 'remove', 'n5'], signal),
+    // The next `kfs run` goes on with these steps, although no other machine can take the API's address.
+    () => runBook(state, ['--from', 'scale-nodes', '--to', 'scale-move'], signal),
   ]),
 };
 

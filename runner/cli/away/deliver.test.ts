@@ -57,3 +57,15 @@ test('a lab may save its state while the software is being sent', async t => {
   assert.equal(statSync(join(shared, 'mirror', 'large')).size, 2 ** 24);
   assert.equal(await hasArrived(machine, parcel, shared), true);
 });
+
+test("a tar that is killed between two files doesn't count as one that saw a link", async t => {
+  const { root, shared, parcel, machine } = await mirrorAndCluster(t);
+  // Only the tar that creates the archive. To the other end, what it has written is complete.
+  const script = `#!/bin/sh\nPATH=\${PATH#*:}\ntest "$1" = --create || exec tar "$@"\ntar --create --file=- --files-from=/dev/null\nkill -KILL $$\n`;
+  writeFileSync(join(root, 'tar'), script, { mode: 0o755 });
+  const { PATH } = process.env;
+  process.env.PATH = `${root}:${PATH}`;
+  t.after(() => Object.assign(process.env, { PATH }));
+  await assert.rejects(deliver(machine, parcel, shared), /tar failed/);
+  assert.equal(await hasArrived(machine, parcel, shared), false);
+});

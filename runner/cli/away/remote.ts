@@ -64,11 +64,11 @@ export class Remote {
 }
 
 async function succeeds(child: ChildProcess, what: string, harmless = 0): Promise<void> {
-  const status = await new Promise<number>((resolve, reject) => {
-    child.once('error', reject).once('close', code => resolve(code ?? 1));
+  const status = await new Promise<number | null>((resolve, reject) => {
+    child.once('error', reject).once('close', resolve);
   });
   if (status !== 0 && status !== harmless)
-    throw new KfsError('refused', `${what} failed with status ${status}`, {
+    throw new KfsError('refused', `${what} failed with status ${status ?? 1}`, {
       next: 'correct what it says, then run the same command again',
     });
 }

@@ -34,3 +34,18 @@ test('when it fails on one machine, it leaves the next ones alone, and says so',
   assert.match(results[2]!.reason, /failed on n2/);
   assert.ok(!linesOf(desk, 'log').includes('down n3'));
 });
+
+test('no machine is interrupted on purpose after another one has failed', async t => {
+  const manifest = testBook({
+    a: {
+      'gate:recovered': { for: 'etcd', text: 'test $KFS_MACHINE != n2\n' },
+      'event:drill': { on: 'etcd', text: 'true\n', inTurn: true },
+    },
+  });
+  const desk = await openDesk(t, { manifest, plan: PLAN });
+  const results = await desk.runner.series({ what: [] }, RUN);
+  assert.deepEqual(
+    results.filter(({ step }) => step === 'drill').map(({ subject, reason }) => `${subject}: ${reason}`),
+    ['n1', 'n3'].map(name => `${name}: this step interrupts a machine, and an earlier step failed on n2`),
+  );
+});

@@ -40,18 +40,23 @@ export async function runSeries(
       subject => !failed.at(subject) && stillWanted(core, selection, options, planned, subject),
     );
     const inTurn = planned.step.inTurn === true && options.mode !== 'check';
+    const holdUp = (reason: string) => {
+      for (const waiting of queue.splice(0)) {
+        results.push(heldUp(planned.step, waiting, reason));
+        failed.take(results.at(-1)!);
+      }
+    };
+    const unwell = each.subjects.find(subject => failed.at(subject));
+    if (inTurn && unwell !== undefined && interrupts(planned.step, unwell))
+      holdUp(`this step interrupts a machine, and an earlier step failed on ${unwell}`);
     const atOnce = inTurn ? 1 : settings.parallel;
     const workers = Array.from({ length: Math.min(atOnce, queue.length) }, async () => {
       for (let subject = queue.shift(); subject !== undefined; subject = queue.shift()) {
         const result = await runOne(core, planned, subject, options);
         results.push(result);
         failed.take(result);
-        if (inTurn && !isGood(result.outcome)) {
-          for (const waiting of queue.splice(0)) {
-            results.push(heldUp(planned.step, waiting, subject));
-            failed.take(results.at(-1)!);
-          }
-        }
+        if (inTurn && !isGood(result.outcome))
+          holdUp(`the machines take turns with this step, and it failed on ${subject}`);
         if (options.signal?.aborted) return;
       }
     });
@@ -175,14 +180,18 @@ function again(core: Core, step: Step, subject: string, options: SeriesOptions):
   return stale === undefined ? undefined : wouldRun(step, subject, stale);
 }
 
+/** An event that the machines do to themselves in turn is a drill: the cluster bears it only while all others are well. */
+const interrupts = (step: Step, subject: string): boolean =>
+  step.kind === 'event' && hostOf(step, subject) === subject;
+
 /** What runs on the other machines must stay up until the one before them is well again. */
-const heldUp = (step: Step, subject: string, by: string): RunResult => ({
+const heldUp = (step: Step, subject: string, reason: string): RunResult => ({
   run: newRunId(),
   step: step.id,
   subject,
   outcome: 'refused',
   code: 'needs-unproven',
-  reason: `the machines take turns with this step, and it failed on ${by}`,
+  reason,
   durationMs: 0,
 });
 

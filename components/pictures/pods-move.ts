@@ -13,8 +13,8 @@ export const podsMove = sequence({
     },
     {
       at: 'controller manager',
-      label: '5 s',
-      text: 'The pods tolerate this for 5 seconds. Then the controller manager deletes them and creates new ones.',
+      label: 'delete',
+      text: 'The controller manager deletes the pods of that node at once, and creates new ones.',
     },
     {
       from: 'controller manager',

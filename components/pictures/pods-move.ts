@@ -9,7 +9,7 @@ export const podsMove = sequence({
       from: 'failed machine',
       to: 'controller manager',
       label: 'no lease',
-      text: 'The kubelet no longer renews its lease. After 20 seconds, the controller manager marks the node as not ready.',
+      text: 'The kubelet no longer renews its lease. After 18 seconds, the controller manager marks the node as not ready.',
     },
     {
       at: 'controller manager',

@@ -57,7 +57,11 @@ export const threeSuite: Suite = {
         () => addMachines(state, [String(SECOND_AND_THIRD.length)], [], signal),
         () => runBook(state, ['--to', 'plan'], signal),
         () =>
-          runBook(state, ['--from', 'plan-show', '--prove', '--destroy', 'n1', ...SECOND_AND_THIRD], signal),
+          runBook(
+            state,
+            ['--from', 'plan-show', '--fresh', '--prove', '--destroy', 'n1', ...SECOND_AND_THIRD],
+            signal,
+          ),
         () => writeRecord(state, record, signal),
         () => runBook(state, ['--twice'], signal),
         () => apiWasThere(record, signal),

@@ -83,7 +83,7 @@ async function comeBack({ paths, json }: Globals): Promise<void> {
       draft,
     );
     foldIntoOneFile(join(draft, 'journal', 'journal.sqlite'));
-    await resettle([draft], SHARED, paths.root);
+    await resettle([draft], { [SHARED]: paths.root });
     kept = keepChanged(paths.plan, since);
     putBack(draft, paths);
     markBack(paths.journal);

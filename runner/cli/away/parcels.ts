@@ -105,7 +105,7 @@ export async function copyState(root: string, draft: string): Promise<string[]> 
   const filter = (path: string) => !NOT_SENT.some(pattern => matchesGlob(relative(root, path), pattern));
   for (const name of sent)
     await cp(join(root, name), join(draft, name), { recursive: true, preserveTimestamps: true, filter });
-  await resettle([draft], root, SHARED);
+  await resettle([draft], { [root]: SHARED });
   return sent;
 }
 

@@ -19,7 +19,7 @@ import { dueFrom } from '../../pki/lifetime.ts';
 import type { Plan } from '../../plan/plan.ts';
 import type { Runner, Selection } from '../../run/runner.ts';
 import { Book } from '../../run/subjects.ts';
-import { type StatePaths, statePaths } from '../../state.ts';
+import { BOOK_FOLDER, type StatePaths, statePaths } from '../../state.ts';
 import { holdState, stateWithDisks } from '../lab-state.ts';
 import { possibleBeginnings } from './choose.ts';
 import { type ChapterEnd, chapterEnds, endsChapter } from './keys.ts';
@@ -39,6 +39,8 @@ export interface KeptAbout extends About {
   title: string;
   /** The state folder that it is of. */
   root: string;
+  /** `$KFS_BOOK` of then. Older versions didn't note it. */
+  book: string;
   /** Every check had failed before its step. */
   proven: boolean;
   /** A step was run with another text before: only its own state folder returns to it. */
@@ -91,11 +93,11 @@ export class KeptChapters {
 
   /** Nothing else may work with the state folder. */
   async restore(name: string): Promise<void> {
-    const from = (await this.#all()).find(kept => kept.name === name)?.about.root;
+    const from = (await this.#all()).find(kept => kept.name === name)?.about;
     const owner = holdState(this.#paths);
     try {
       await this.#lab.restoreKept(name, stateWithDisks(this.#paths), this.#states, async folder => {
-        if (from !== undefined && from !== this.#paths.root) await this.#resettle(statePaths(folder), from);
+        if (from) await this.#resettle(statePaths(folder), from);
       });
     } finally {
       owner.release();
@@ -112,10 +114,10 @@ export class KeptChapters {
   }
 
   /** The journal stays as it is: it tells of what was done there. */
-  async #resettle(prepared: StatePaths, from: string): Promise<void> {
+  async #resettle(prepared: StatePaths, { root, book = BOOK_FOLDER }: KeptAbout): Promise<void> {
     const history = dirname(prepared.journal);
     const paths = stateWithDisks(prepared).filter(path => path !== history);
-    await resettle(paths, from, this.#paths.root);
+    await resettle(paths, { [book]: BOOK_FOLDER, [root]: this.#paths.root });
   }
 
   /** Keeps the lab if `step` is the last of a chapter, everything up to it is done, and nothing after it was begun. */
@@ -134,7 +136,8 @@ export class KeptChapters {
     const { root } = this.#paths;
     const patched = !hadOneText(this.#paths, manifest);
     const renewBy = firstDue(this.#paths.pki);
-    const about: KeptAbout = { ...end, root, proven: this.#proven && !patched, patched, renewBy };
+    const proven = this.#proven && !patched;
+    const about: KeptAbout = { ...end, root, book: BOOK_FOLDER, proven, patched, renewBy };
     for (const { name } of plan.machines) await runner.machine(name).capture('sync', {}, FLUSH_LIMIT_MS);
     const copied = stateWithDisks(this.#paths).map(path => relative(root, path));
     const name = hash('sha256', `${end.key} ${about.proven ? 'proven' : root}`).slice(0, 32);

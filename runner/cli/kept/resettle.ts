@@ -5,21 +5,24 @@ import { filesAt } from '../../../lab/disks.ts';
 /** Scripts and settings are small; images of disks hold nothing of the workstation's folders. */
 const LARGEST = 2 ** 20;
 /** What follows it in the name of another folder. */
-const LONGER_NAME = /^[\w.-]/;
+const NO_LONGER_NAME = '(?![\\w.-])';
 
-/** In every small file at or below `paths`, the folder `from` becomes the folder `to`. */
-export async function resettle(paths: string[], from: string, to: string): Promise<void> {
-  // As latin1, every byte of a file that is no text stays what it is.
-  const [before, after] = [from, to].map(folder => Buffer.from(folder).toString('latin1')) as [
-    string,
-    string,
-  ];
+/** As latin1, every byte of a file that is no text stays what it is. */
+const asBytes = (folder: string): string => Buffer.from(folder).toString('latin1');
+const literal = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+
+/** In every small file at or below `paths`, each folder of `moves` becomes its value. One may be inside another. */
+export async function resettle(paths: string[], moves: Record<string, string>): Promise<void> {
+  if (Object.entries(moves).every(([from, to]) => from === to)) return;
+  const places = new Map(Object.entries(moves).map(([from, to]) => [asBytes(from), asBytes(to)]));
+  const longestFirst = [...places.keys()].sort((one, other) => other.length - one.length);
+  const folders = new RegExp(`(?:${longestFirst.map(literal).join('|')})${NO_LONGER_NAME}`, 'g');
   for (const file of (await Promise.all(paths.map(filesAt))).flat()) {
     const { size, atime, mtime } = await stat(file);
-    const [head = '', ...rest] = size > LARGEST ? [] : (await readFile(file, 'latin1')).split(before);
-    if (rest.length === 0) continue;
-    const moved = rest.map(part => (LONGER_NAME.test(part) ? before : after) + part);
-    await writeFile(file, head + moved.join(''), 'latin1');
+    const text = size > LARGEST ? '' : await readFile(file, 'latin1');
+    const moved = text.replace(folders, folder => places.get(folder)!);
+    if (moved === text) continue;
+    await writeFile(file, moved, 'latin1');
     await utimes(file, atime, mtime);
   }
 }

@@ -26,7 +26,7 @@ test('a checkout and the state folder in it each go to their own new place', asy
   const folder = mkdtempSync(join(tmpdir(), 'kfs-resettle-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'greeting');
-  writeFileSync(file, '/a (1) /a (1)/.kfs/pki /a (1)/.kfs-2\n');
+  writeFileSync(file, '/a (1) /a (1)/.kfs/pki /a (1)/.kfs-2 /etc/a (1)\n');
   await resettle([file], { '/a (1)': '/b', '/a (1)/.kfs': '/a (1)/state' });
-  assert.equal(readFileSync(file, 'utf8'), '/b /a (1)/state/pki /b/.kfs-2\n');
+  assert.equal(readFileSync(file, 'utf8'), '/b /a (1)/state/pki /b/.kfs-2 /etc/a (1)\n');
 });

@@ -4,8 +4,8 @@ import { filesAt } from '../../../lab/disks.ts';
 
 /** Scripts and settings are small; images of disks hold nothing of the workstation's folders. */
 const LARGEST = 2 ** 20;
-/** What follows it in the name of another folder. */
-const NO_LONGER_NAME = '(?![\\w.-])';
+/** `/kfs` is neither the end of `/etc/kfs` nor the beginning of `/kfs-2`. */
+const whole = (pattern: string): RegExp => new RegExp(`(?<!\\w)(?:${pattern})(?![\\w.-])`, 'g');
 
 /** As latin1, every byte of a file that is no text stays what it is. */
 const asBytes = (folder: string): string => Buffer.from(folder).toString('latin1');
@@ -16,7 +16,7 @@ export async function resettle(paths: string[], moves: Record<string, string>): 
   if (Object.entries(moves).every(([from, to]) => from === to)) return;
   const places = new Map(Object.entries(moves).map(([from, to]) => [asBytes(from), asBytes(to)]));
   const longestFirst = [...places.keys()].sort((one, other) => other.length - one.length);
-  const folders = new RegExp(`(?:${longestFirst.map(literal).join('|')})${NO_LONGER_NAME}`, 'g');
+  const folders = whole(longestFirst.map(literal).join('|'));
   for (const file of (await Promise.all(paths.map(filesAt))).flat()) {
     const { size, atime, mtime } = await stat(file);
     const text = size > LARGEST ? '' : await readFile(file, 'latin1');

@@ -156,6 +156,9 @@ parts:
           - slug: scale-out-copies
             title: Three copies
             ends: Ceph has three copies of your data.
+          - slug: scale-out-files
+            title: Files without waiting
+            ends: The shared file system no longer waits long for a failed machine.
           - slug: scale-out-pods
             title: Pods everywhere
             ends: Pods of a failed machine soon start again elsewhere.

@@ -12,6 +12,8 @@ export const MEASURING = [
   'proof-speed',
   'proof-memory',
   ...DRILLS.map(drill => `drill-${drill}-pauses`),
+  'drill-lone-start',
+  'drill-pods-moved',
   'drill-cut-back',
   'drill-hung-back',
 ];

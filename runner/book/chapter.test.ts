@@ -241,6 +241,10 @@ test('what is wrong with a fence is said at its place', () => {
   for (const [source, expected] of bad) assert.deepEqual(findings(source), expected, source);
 });
 
+test("a word in a block's title is no attribute", () => {
+  assert.deepEqual(findings('```sh title="Type this on the machine, for each step"\nx\n```\n'), []);
+});
+
 test('positions count within lists and quotes as an editor does', () => {
   assert.deepEqual(findings('- item\n\n  ```sh gate="a" on="nowhere"\n  x\n  ```\n'), [
     '3:18 place: `on`: unknown role `nowhere`',

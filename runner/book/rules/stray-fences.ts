@@ -3,11 +3,14 @@ import { KINDS, readFence } from '../attributes.ts';
 import type { Finding } from '../finding.ts';
 import type { Fence } from '../parse.ts';
 
+/** Words in a title are no attributes. */
+const QUOTED = /"[^"]*"/g;
 const MEANT = /(^|\s)(on|for|needs|steps?|events?|shows?|gates?|checks?)\b/i;
 
 export const strayFences = (fences: readonly Fence[]): Finding[] =>
   fences
-    .filter(fence => fence.lang === 'sh' && MEANT.test(fence.meta) && readFence(fence) === null)
+    .filter(fence => fence.lang === 'sh' && MEANT.test(fence.meta.replace(QUOTED, '')))
+    .filter(fence => readFence(fence) === null)
     .map(fence => ({
       place: { ...fence.place, column: fence.metaColumn },
       rule: 'attribute',

@@ -16,6 +16,9 @@ parts:
           - slug: states
             title: States
             ends: You know what each state means, and what to do when a step fails.
+          - slug: by-hand
+            title: Pasting the steps
+            ends: Your terminals are ready to follow the book without the runner.
   - slug: one-machine
     title: One machine
     chapters:

@@ -40,6 +40,15 @@ test('what to know before it runs', () => {
   assert.deepEqual(noticeWords(usual, alone), ['With several machines, one after the other.']);
 });
 
+test('what a reader without the runner must know: limits of time, and what to repeat for a new machine', () => {
+  const words = (meta: string) => noticeWords(one(meta), { several: false });
+  assert.deepEqual(words('step="a" on="first" settle="2m" timeout="90m"'), [
+    'May need up to 2 min to pass.',
+    'Time limit: 1 h 30 min.',
+  ]);
+  assert.deepEqual(words('step="a" on="workstation" byhand'), ['Again when you add a machine.']);
+});
+
 test('a page about several machines need not say so at each step', () => {
   assert.deepEqual(noticeWords(one('step="a" on="first" several'), { several: true }), []);
 });

@@ -1,4 +1,6 @@
 /** A step's line on the page, in words: where it runs and what to know before pressing Run. */
+import { DEFAULT_TIMEOUT_MS } from '../../runner/book/attributes.ts';
+import { againForNewMachines } from '../../runner/book/growth.ts';
 import type { Step } from '../../runner/book/manifest.ts';
 import { duration } from '../../runner/duration.ts';
 
@@ -43,6 +45,9 @@ export function noticeWords(step: Step, page: { several: boolean }): string[] {
     ...(step.inTurn
       ? [step.several ? 'One machine after the other.' : 'With several machines, one after the other.']
       : []),
+    ...(againForNewMachines(step) ? ['Again when you add a machine.'] : []),
+    ...(step.settleMs > 0 ? [`May need up to ${duration(step.settleMs)} to pass.`] : []),
+    ...(step.timeoutMs !== DEFAULT_TIMEOUT_MS ? [`Time limit: ${duration(step.timeoutMs)}.`] : []),
     ...(step.either ? ['There are several ways, and one is enough.'] : []),
     ...(step.notRun ? ['Written, not run by us.'] : []),
     ...(step.labOnly ? ['Only with machines of the lab.'] : []),

@@ -11,6 +11,7 @@ import { labBookSuite } from '../../../e2e/book/lab-book.ts';
 import { labBuildSuite } from '../../../e2e/book/lab-build.ts';
 import { machinesSuite, threeSuite } from '../../../e2e/book/machines.ts';
 import { pcSuite, workersSuite } from '../../../e2e/book/workers.ts';
+import { byHandSuite } from '../../../e2e/by-hand/suite.ts';
 import { killedSuite } from '../../../e2e/killed/suite.ts';
 import { mistakesSuite } from '../../../e2e/mistakes/suite.ts';
 import { upgradedSuite } from '../../../e2e/upgraded/suite.ts';
@@ -104,6 +105,7 @@ export const SUITES: Suite[] = [
   }),
   machinesSuite,
   threeSuite,
+  byHandSuite,
   joiningSuite,
   workersSuite,
   pcSuite,

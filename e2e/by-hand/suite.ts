@@ -1,0 +1,63 @@
+/** Slow: the book from empty disks to the last drill, with each text pasted into a terminal. No step meets the runner. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Lab } from '../../lab/lab.ts';
+import { compileBook } from '../../runner/book/compile.ts';
+import type { Counts, Suite } from '../../runner/cli/test/suite.ts';
+import { loadPlan } from '../../runner/plan/load.ts';
+import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import { inLab } from '../book/book-lab.ts';
+import { inTurn, oneTest } from '../book/book-run.ts';
+import { tellKept } from '../book/fresh-lab.ts';
+import { holds } from '../book/trial.ts';
+import { commands } from './page.ts';
+import { Reader } from './reader.ts';
+import { type Turn, turnsAfterAdding, turnsOf } from './turns.ts';
+
+/** The chapter in which the reader adds machines, and with which the drills end. */
+const SCALE_OUT = 'many-machines/scale-out';
+
+export const byHandSuite: Suite = {
+  name: 'by-hand',
+  full: true,
+  minutes: 120,
+  about: 'a reader pastes the whole book into terminals, from one machine to three and through all drills',
+  run: inLab(async ({ signal, output, keep }) => {
+    const state = mkdtempSync(join(tmpdir(), 'kfs-by-hand-'));
+    const log = join(output, 'terminals.log');
+    process.stdout.write(`what the terminals show goes to ${log}\n`);
+    const reader = new Reader(state, log, signal);
+    try {
+      return await readBook(reader, statePaths(state).plan, signal);
+    } finally {
+      reader.closeTerminals();
+      if (keep) tellKept(state);
+      else {
+        await new Lab(statePaths(state).lab).down({ erase: true });
+        rmSync(state, { recursive: true, force: true });
+      }
+    }
+  }),
+};
+
+async function readBook(reader: Reader, planFile: string, signal: AbortSignal): Promise<Counts> {
+  const { steps } = await compileBook(CHECKOUT);
+  const scaleOut = steps.filter(({ chapter }) => chapter === SCALE_OUT);
+  const oneMachine = steps.slice(0, steps.indexOf(scaleOut[0]!));
+  const take = (turns: Turn[]) => inTurn(turns.map(turn => () => takeTurn(reader, turn, signal)));
+
+  await reader.inCheckout(commands('Start the lab'));
+  const one = loadPlan(planFile);
+  return inTurn([
+    () => take(turnsOf(oneMachine, one)),
+    async () => {
+      await reader.inCheckout(`./kfs plan add 2\n${commands('Start the lab')}`);
+      const three = loadPlan(planFile);
+      return take([...turnsAfterAdding(oneMachine, one, three), ...turnsOf(scaleOut, three)]);
+    },
+  ]);
+}
+
+export const takeTurn = async (reader: Reader, turn: Turn, signal: AbortSignal): Promise<Counts> =>
+  oneTest(await holds(`${turn.step.id}  ${turn.subject}`, signal, () => reader.take(turn).then(() => [])));

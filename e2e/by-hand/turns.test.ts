@@ -1,0 +1,56 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { compileBook } from '../../runner/book/compile.ts';
+import type { Plan, Role } from '../../runner/plan/plan.ts';
+import { Cells } from '../../runner/run/derive.ts';
+import { inputsOf } from '../../runner/run/environment.ts';
+import { History } from '../../runner/run/history.ts';
+import { Book, keyOf } from '../../runner/run/subjects.ts';
+import { testPlan } from '../../runner/run/testing/book.ts';
+import { everythingDone } from '../../runner/run/testing/finished.ts';
+import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import { turnsAfterAdding, turnsOf } from './turns.ts';
+
+const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
+const [ONE, THREE] = [testPlan(ALL), testPlan(ALL, ALL, ALL)];
+const FOUR = testPlan(ALL, ALL, ALL, ['storage', 'node']);
+const manifest = await compileBook(CHECKOUT);
+
+/** The steps that change something, and that the runner would run after the plan has grown. */
+function leftForRunner(before: Plan, now: Plan): string[] {
+  const history = new History(everythingDone(new Book(manifest, before), before));
+  const book = new Book(manifest, now);
+  return new Cells({ book, history, inputs: inputsOf(now, statePaths('/nowhere')) })
+    .all()
+    .filter(({ step, status }) => status !== 'done' && book.step(step)!.kind === 'step')
+    .map(keyOf);
+}
+
+for (const [added, before, now] of [
+  ['two machines', ONE, THREE],
+  ['a fourth machine', THREE, FOUR],
+] as const) {
+  const turns = turnsAfterAdding(manifest.steps, before, now);
+
+  test(`after adding ${added}, the reader pastes every step that the runner would run`, () => {
+    const pasted = turns.map(({ step, subject }) => keyOf({ step: step.id, subject }));
+    const left = leftForRunner(before, now);
+    assert.ok(left.length > 0);
+    assert.deepEqual(
+      left.filter(cell => !pasted.includes(cell)),
+      [],
+    );
+  });
+
+  test(`after adding ${added}, the reader erases only the disks of what he has added`, () => {
+    assert.deepEqual(
+      [...new Set(turns.filter(({ step }) => step.destroys).map(({ subject }) => subject))],
+      now.machines.slice(before.machines.length).map(({ name }) => name),
+    );
+  });
+}
+
+test('of several ways, the reader takes one', () => {
+  const chosen = turnsOf(manifest.steps, ONE).flatMap(({ step }) => (step.either ? [step.id] : []));
+  assert.deepEqual(chosen, ['software-build', 'trust-copies-rehearsed', 'proof-promises']);
+});

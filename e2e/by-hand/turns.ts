@@ -1,0 +1,24 @@
+/** Which step a reader pastes for which machine, by the rules of the page *Pasting the steps*. Pure. */
+import { againForNewMachines } from '../../runner/book/growth.ts';
+import type { Step } from '../../runner/book/manifest.ts';
+import type { Plan } from '../../runner/plan/plan.ts';
+import { subjectsOfStep } from '../../runner/run/subjects.ts';
+
+export interface Turn {
+  step: Step;
+  subject: string;
+}
+
+/** Of several ways, the reader takes the first that was run by us. */
+export function turnsOf(steps: Step[], plan: Plan): Turn[] {
+  const usual = steps.filter(step => !step.notRun);
+  return usual
+    .filter(step => !step.either || usual.find(({ either }) => either === step.either) === step)
+    .flatMap(step => subjectsOfStep(step, plan).map(subject => ({ step, subject })));
+}
+
+/** The second time through the same steps, after machines were added to the plan. */
+export const turnsAfterAdding = (steps: Step[], before: Plan, now: Plan): Turn[] =>
+  turnsOf(steps, now).filter(
+    ({ step, subject }) => againForNewMachines(step) || !subjectsOfStep(step, before).includes(subject),
+  );

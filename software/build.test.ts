@@ -69,6 +69,14 @@ test('a build that fails leaves nothing that could be taken for done, and names 
   assert.ok(existsSync(join(buildFolder(component), 'two')));
 });
 
+test('a build that fails names the cause, however much it prints after it', async t => {
+  const failing = hostBuilder('echo "a module: 403 Forbidden" >&2; sleep 0.2; seq 100; false');
+  await assert.rejects(
+    buildComponent(testComponent(testFolder(t)), with_(failing)),
+    /status 1:\n {4}a module: 403 Forbidden\n/,
+  );
+});
+
 test('an interrupted build is not taken for done, and what it started is ended', async t => {
   const folder = testFolder(t);
   const component = testComponent(folder);

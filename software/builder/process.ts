@@ -32,6 +32,9 @@ const PATIENCE_MS = 5000;
 /** Lines kept for the error message. */
 const TAIL = 12;
 
+/** And those of standard error, because `go list` prints hundreds of lines after the one that names the cause. */
+const ERRORS = 4;
+
 export async function run(argv: string[], options: ProcessOptions = {}): Promise<Finished> {
   const what = options.what ?? argv[0]!;
   const program = findProgram(argv[0]!);
@@ -52,6 +55,11 @@ export async function run(argv: string[], options: ProcessOptions = {}): Promise
   const output: Buffer[] = [];
   child.stdout!.on('data', (bytes: Buffer) => output.push(bytes));
   const tail: string[] = [];
+  const errors: string[] = [];
+  createInterface({ input: child.stderr! }).on('line', line => {
+    errors.push(line);
+    if (errors.length > ERRORS) errors.shift();
+  });
   const merged = new PassThrough();
   child.stdout!.pipe(merged, { end: false });
   child.stderr!.pipe(merged, { end: false });
@@ -67,7 +75,7 @@ export async function run(argv: string[], options: ProcessOptions = {}): Promise
     });
     merged.end();
     if (options.signal?.aborted) throw new KfsError('interrupted', `${what} was stopped`);
-    if (status !== 0) throw failure(what, status, tail);
+    if (status !== 0) throw failure(what, status, [...errors.filter(line => !tail.includes(line)), ...tail]);
     return { output: Buffer.concat(output).toString() };
   } finally {
     options.signal?.removeEventListener('abort', stop);

@@ -93,7 +93,11 @@ test('the inputs of a build are what decides its bytes, and not its description'
   assert.notEqual(digest(GOOD.replace('1.2.3', '1.2.4')), first);
   assert.notEqual(digest(GOOD.replace('example.com/sample', 'example.com/other')), first);
   writeFileSync(join(root, 'sample', 'go.sum'), 'example.com/other v1.0.0 h1:abc=\n');
-  assert.notEqual(digest(GOOD), first);
+  const second = digest(GOOD);
+  assert.notEqual(second, first);
+  mkdirSync(join(root, 'sample', 'replaced'));
+  writeFileSync(join(root, 'sample', 'replaced', 'library.go'), 'package library\n');
+  assert.notEqual(digest(GOOD), second);
 });
 
 test('an image of a program that is not built is refused by its name', t => {

@@ -13,10 +13,10 @@ export const ARCH = 'amd64';
 /** Raise when flags or environment of the recipe (`go-build.ts`, `debian-files.ts`) change what comes out. */
 const RECIPE = '1';
 
-/** Hex; covers version, programs, stamps, go.mod, go.sum and Go files; not the description. */
+/** Hex; covers version, programs, stamps, go.mod, go.sum and Go files at any depth; not the description. */
 export function inputsDigest({ version, go, debian, folder }: Component): string {
   if (debian) return digestOf(RECIPE, 'debian', ARCH, version, JSON.stringify(debian));
-  const sources = readdirSync(folder)
+  const sources = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter(name => /\.(go|mod|sum)$/.test(name))
     .sort()
     .flatMap(name => [name, readFileSync(join(folder, name))]);

@@ -34,9 +34,9 @@ export class Reader {
     signal.addEventListener('abort', () => this.closeTerminals(), { once: true });
   }
 
-  /** Types commands in the checkout, in a new terminal, and closes all terminals because the plan may have changed. */
-  async inCheckout(lines: string): Promise<void> {
-    await (await this.#open('checkout')).type(lines);
+  /** Types commands in the checkout that write or change the plan. */
+  async changePlan(lines: string): Promise<void> {
+    await (await this.#open('checkout')).type(lines + commands('After a change of the plan'));
     this.closeTerminals();
   }
 

@@ -1,4 +1,4 @@
-/** A reader without the runner: he has terminals, the page's commands, and the text of each step. */
+/** A reader without the runner, who has only terminals, the page's commands, and the text of each step. */
 import { appendFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Lab } from '../../lab/lab.ts';

@@ -42,7 +42,7 @@ for (const [added, before, now] of [
     );
   });
 
-  test(`after adding ${added}, the reader erases only the disks of what he has added`, () => {
+  test(`after adding ${added}, the reader erases only disks of the added machines`, () => {
     assert.deepEqual(
       [...new Set(turns.filter(({ step }) => step.destroys).map(({ subject }) => subject))],
       now.machines.slice(before.machines.length).map(({ name }) => name),

@@ -117,9 +117,14 @@ test('a reader finds nothing, and makes nothing, where there is no journal', t =
 
 test('a second writer is refused with the pid of the first, and let in once that is gone', async t => {
   const paths = stateDir(t);
-  const owner = spawn(process.execPath, ['-e', OWNER, join(import.meta.dirname, '..'), paths.root], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
+  const owner = spawn(
+    process.execPath,
+    ['--expose-gc', '-e', OWNER, join(import.meta.dirname, '..'), paths.root],
+    {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    },
+  );
+  t.after(() => owner.kill('SIGKILL'));
   await once(owner.stdout, 'data');
   assert.throws(() => openJournal(paths), has('state-busy', new RegExp(`process ${owner.pid}`)));
   owner.kill('SIGKILL');
@@ -132,13 +137,17 @@ test('a second writer is refused with the pid of the first, and let in once that
   );
 });
 
+/** It no longer uses its journal, and has collected its garbage when it reports. */
 const OWNER = `
 const [dir, state] = process.argv.slice(1);
 const { openJournal } = await import(dir + '/journal/journal.ts');
 const { statePaths } = await import(dir + '/state.ts');
 const journal = openJournal(statePaths(state));
 journal.append({ type: 'machine.seen', at: 7, machine: 'n1', identity: 'id', bootId: 'boot' });
-console.log('open');
+setTimeout(() => {
+  gc();
+  setTimeout(() => console.log('open'), 10);
+}, 10);
 setInterval(() => {}, 1000);
 `;
 

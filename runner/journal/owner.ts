@@ -13,6 +13,9 @@ export interface Owner {
   release(): void;
 }
 
+/** The garbage collector closes a database to which nothing refers, and that would end its lock. */
+const held = new Set<DatabaseSync>();
+
 /** Throws state-busy, naming the other's pid, while another process (or another journal of this one) owns it. */
 export function takeOwnership(journalFile: string): Owner {
   const lockFile = join(dirname(journalFile), 'owner.lock');
@@ -31,9 +34,10 @@ export function takeOwnership(journalFile: string): Owner {
     lock.close();
     throw journalError(error, nameFile);
   }
+  held.add(lock);
   return {
     release() {
-      if (!lock.isOpen) return;
+      if (!held.delete(lock)) return;
       rmSync(nameFile, { force: true });
       lock.close();
     },

@@ -3,7 +3,7 @@
  * that says where it runs. It reads fully without a script; the runner's custom element adds the rest.
  */
 import type { Step } from '../../runner/book/manifest.ts';
-import { noticeWords, recordWords, type StepRecord, whereWords } from './words.ts';
+import { hintWords, noticeWords, recordWords, type StepRecord, whereWords } from './words.ts';
 
 /** The nodes that are made here: Sätteri renders `hName` as the element and `hProperties` as its attributes. */
 export interface PageNode {
@@ -77,6 +77,7 @@ function metaOf(step: Step, page: { several: boolean }, record: StepRecord | und
       text(' '),
       element('span', { class: 'kfs-notice' }, [text(words)]),
     ]),
+    ...hintWords(step).map(words => text(` ${words}`)),
     ...(recorded ? [text(' '), element('span', { class: 'kfs-recorded' }, [text(recorded)])] : []),
   ]);
 }

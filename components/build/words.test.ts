@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileChapter } from '../../runner/book/chapter.ts';
-import { noticeWords, recordWords, whereWords } from './words.ts';
+import { hintWords, noticeWords, recordWords, whereWords } from './words.ts';
 
 const one = (meta: string) => compileChapter(`\`\`\`sh ${meta}\nx\n\`\`\`\n`, 'c.mdx').steps[0]!;
 
@@ -41,7 +41,7 @@ test('what to know before it runs', () => {
 });
 
 test('what a reader without the runner must know: limits of time, and what to repeat for a new machine', () => {
-  const words = (meta: string) => noticeWords(one(meta), { several: false });
+  const words = (meta: string) => hintWords(one(meta));
   assert.deepEqual(words('step="a" on="first" settle="2m" timeout="90m"'), [
     'May need up to 2 min to pass.',
     'Time limit: 1 h 30 min.',

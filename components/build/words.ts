@@ -45,12 +45,18 @@ export function noticeWords(step: Step, page: { several: boolean }): string[] {
     ...(step.inTurn
       ? [step.several ? 'One machine after the other.' : 'With several machines, one after the other.']
       : []),
-    ...(againForNewMachines(step) ? ['Again when you add a machine.'] : []),
-    ...(step.settleMs > 0 ? [`May need up to ${duration(step.settleMs)} to pass.`] : []),
-    ...(step.timeoutMs !== DEFAULT_TIMEOUT_MS ? [`Time limit: ${duration(step.timeoutMs)}.`] : []),
     ...(step.either ? ['There are several ways, and one is enough.'] : []),
     ...(step.notRun ? ['Written, not run by us.'] : []),
     ...(step.labOnly ? ['Only with machines of the lab.'] : []),
+  ];
+}
+
+/** What the runner takes care of, and a reader without it must know. These are no warnings. */
+export function hintWords(step: Step): string[] {
+  return [
+    ...(againForNewMachines(step) ? ['Again when you add a machine.'] : []),
+    ...(step.settleMs > 0 ? [`May need up to ${duration(step.settleMs)} to pass.`] : []),
+    ...(step.timeoutMs !== DEFAULT_TIMEOUT_MS ? [`Time limit: ${duration(step.timeoutMs)}.`] : []),
   ];
 }
 

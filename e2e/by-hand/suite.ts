@@ -21,7 +21,7 @@ const SCALE_OUT = 'many-machines/scale-out';
 export const byHandSuite: Suite = {
   name: 'by-hand',
   full: true,
-  minutes: 120,
+  minutes: 60,
   about: 'a reader pastes the whole book into terminals, from one machine to three and through all drills',
   run: inLab(async ({ signal, output, keep }) => {
     const state = mkdtempSync(join(tmpdir(), 'kfs-by-hand-'));

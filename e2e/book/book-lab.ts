@@ -60,7 +60,7 @@ export class BookLab {
   readonly state: string;
   readonly paths: ReturnType<typeof statePaths>;
   readonly lab: Lab;
-  readonly #log: string;
+  readonly log: string;
   readonly #signal: AbortSignal;
 
   /** Everything that commands print goes to `log`. What runs when `signal` aborts is ended. */
@@ -68,7 +68,7 @@ export class BookLab {
     this.state = mkdtempSync(join(tmpdir(), `kfs-${name}-`));
     this.paths = statePaths(this.state);
     this.lab = new Lab(this.paths.lab);
-    this.#log = log;
+    this.log = log;
     this.#signal = signal;
   }
 
@@ -80,16 +80,16 @@ export class BookLab {
 
   /** A command of `kfs`, started and left to the caller; `output` is what it has printed so far. */
   start(...args: string[]): { child: ChildProcess; ended: Promise<Ended>; output: () => string } {
-    appendFileSync(this.#log, `\n$ kfs ${args.join(' ')}\n`);
-    const from = readFileSync(this.#log).length;
-    const log = openSync(this.#log, 'a');
+    appendFileSync(this.log, `\n$ kfs ${args.join(' ')}\n`);
+    const from = readFileSync(this.log).length;
+    const log = openSync(this.log, 'a');
     const child = spawn(KFS, ['--state', this.state, ...args], {
       cwd: CHECKOUT,
       stdio: ['ignore', log, log],
       signal: this.#signal,
     });
     closeSync(log);
-    const output = () => readFileSync(this.#log).subarray(from).toString();
+    const output = () => readFileSync(this.log).subarray(from).toString();
     const ended = new Promise<Ended>((resolve, reject) => {
       child.once('error', error => error.name !== 'AbortError' && reject(error));
       child.once('close', code => {

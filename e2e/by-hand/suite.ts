@@ -1,15 +1,10 @@
 /** Slow: the book from empty disks to the last drill, with each text pasted into a terminal. No step meets the runner. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { Lab } from '../../lab/lab.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import type { Counts, Suite } from '../../runner/cli/test/suite.ts';
 import { loadPlan } from '../../runner/plan/load.ts';
-import { CHECKOUT, statePaths } from '../../runner/state.ts';
-import { inLab } from '../book/book-lab.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+import { inBookLab } from '../book/book-lab.ts';
 import { inTurn, oneTest } from '../book/book-run.ts';
-import { tellKept } from '../book/fresh-lab.ts';
 import { holds } from '../book/trial.ts';
 import { commands } from './page.ts';
 import { Reader } from './reader.ts';
@@ -23,20 +18,12 @@ export const byHandSuite: Suite = {
   full: true,
   minutes: 60,
   about: 'a reader pastes the whole book into terminals, from one machine to three and through all drills',
-  run: inLab(async ({ signal, output, keep }) => {
-    const state = mkdtempSync(join(tmpdir(), 'kfs-by-hand-'));
-    const log = join(output, 'terminals.log');
-    process.stdout.write(`what the terminals show goes to ${log}\n`);
+  run: inBookLab('by-hand', async ({ state, paths, log }, { signal }) => {
     const reader = new Reader(state, log, signal);
     try {
-      return await readBook(reader, statePaths(state).plan, signal);
+      return await readBook(reader, paths.plan, signal);
     } finally {
       reader.closeTerminals();
-      if (keep) tellKept(state);
-      else {
-        await new Lab(statePaths(state).lab).down({ erase: true });
-        rmSync(state, { recursive: true, force: true });
-      }
     }
   }),
 };
@@ -59,5 +46,5 @@ async function readBook(reader: Reader, planFile: string, signal: AbortSignal): 
   ]);
 }
 
-export const takeTurn = async (reader: Reader, turn: Turn, signal: AbortSignal): Promise<Counts> =>
+const takeTurn = async (reader: Reader, turn: Turn, signal: AbortSignal): Promise<Counts> =>
   oneTest(await holds(`${turn.step.id}  ${turn.subject}`, signal, () => reader.take(turn).then(() => [])));

@@ -1,6 +1,7 @@
 /** A terminal with an interactive bash, into which somebody types and pastes. */
 import { stripVTControlCharacters } from 'node:util';
 import pty from 'node-pty';
+import { hangUp } from '../../runner/machine/hang-up.ts';
 
 const PROMPT = 'workstation$ ';
 const ANY_PROMPT = /(^|\n)(.*[$#]|>) $/;
@@ -74,7 +75,7 @@ export class Terminal {
   /** Nothing is shown after this. */
   close(): void {
     this.#watching.dispose();
-    if (!this.#ended) this.#pty.kill();
+    if (!this.#ended) hangUp(this.#pty);
   }
 
   async #run(input: string, limitMs: number): Promise<Pasted> {

@@ -1,5 +1,6 @@
 /** An interactive program in a local pseudo-terminal, for the reader's own typing. */
 import pty from 'node-pty';
+import { hangUp } from './hang-up.ts';
 import type { Shell, Size } from './machine.ts';
 
 export function ptyShell(program: string, argv: string[], size: Size, cwd: string): Shell {
@@ -26,7 +27,7 @@ export function ptyShell(program: string, argv: string[], size: Size, cwd: strin
     pause: () => term.pause(),
     resume: () => term.resume(),
     kill: () => {
-      if (!ended) term.kill('SIGHUP');
+      if (!ended) hangUp(term);
     },
   };
 }

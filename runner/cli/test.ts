@@ -10,7 +10,7 @@ import { EXIT } from './exit.ts';
 import { beginBeside } from './test/beside.ts';
 import { chooseSuites } from './test/choose.ts';
 import { TEST_PACKAGES } from './test/packages.ts';
-import { type Counts, outputFolder, type Suite, type SuiteContext } from './test/suite.ts';
+import { type Counts, type Outcome, outputFolder, type Suite, type SuiteContext } from './test/suite.ts';
 import { SUITES } from './test/suites.ts';
 
 interface TestFlags {
@@ -23,10 +23,13 @@ interface TestFlags {
   list?: boolean;
 }
 
-interface SuiteResult extends Counts {
+interface SuiteResult extends Outcome {
   name: string;
   durationMs: number;
 }
+
+/** Of a suite's failures, in the summary. */
+const MOST_NAMED = 10;
 
 export function register(program: Command): void {
   program
@@ -158,10 +161,11 @@ async function runSuite(suite: Suite, context: Omit<SuiteContext, 'output'>): Pr
 /** The last line is read by continuous integration: `N passed, N failed`. */
 function summarize(results: SuiteResult[]): number {
   process.stdout.write('\n');
-  for (const { name, passed, failed, skipped, durationMs } of results) {
+  for (const { name, passed, failed, skipped, durationMs, failures = [] } of results) {
     const colour = failed > 0 ? 'red' : 'green';
     const text = `${name.padEnd(10)} ${passed} passed, ${failed} failed, ${skipped} skipped`;
     process.stdout.write(`${paint(colour, text)}  ${paint('dim', duration(durationMs))}\n`);
+    for (const line of failures.slice(0, MOST_NAMED)) process.stdout.write(`  ${line}\n`);
   }
   const sum = (key: keyof Counts) => results.reduce((total, result) => total + result[key], 0);
   const skipped = sum('skipped');

@@ -11,6 +11,11 @@ export interface Counts {
   skipped: number;
 }
 
+export interface Outcome extends Counts {
+  /** What has failed, a line each, where the suite can tell. */
+  failures?: string[];
+}
+
 export interface Suite {
   name: string;
   /** What it proves, in a line. */
@@ -23,7 +28,7 @@ export interface Suite {
   beside?: boolean;
   /** Debian packages without which it cannot run at all. */
   needs?: string[];
-  run(context: SuiteContext): Promise<Counts>;
+  run(context: SuiteContext): Promise<Outcome>;
 }
 
 export interface SuiteContext {

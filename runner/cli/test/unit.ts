@@ -66,14 +66,12 @@ export const unitSuite = (
       }),
     );
     if (limit.aborted)
-      process.stdout.write(
-        `${name} did not end: the file whose results are missing has left something open\n`,
-      );
+      process.stdout.write(`${name} did not end in time: a file may have left something open\n`);
     const results = resultsOf(readFileSync(report, 'utf8'), status);
     passed.remember(
       results.passed.map(file => [relative(CHECKOUT, file)]),
       readersIn(readers),
     );
-    return results.counts;
+    return { ...results.counts, failures: results.failures };
   },
 });

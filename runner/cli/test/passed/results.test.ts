@@ -48,5 +48,9 @@ test('where a file fails after its tests have ended, none is known to have passe
 });
 
 test('a runner that ends badly without naming a failed test still fails', () => {
-  assert.deepEqual(resultsOf('', 1), { counts: { passed: 0, failed: 1, skipped: 0 }, passed: [] });
+  assert.deepEqual(resultsOf('', 1), {
+    counts: { passed: 0, failed: 1, skipped: 0 },
+    failures: [],
+    passed: [],
+  });
 });

@@ -24,11 +24,11 @@ const ARGS = ['--input-type=module', '--eval', PROGRAM, '--'];
 const INIT = [
   'init',
   '--subnet',
-  '192.168.1.0/24',
+  '192.0.2.0/24',
   '--workstation',
-  '192.168.1.10',
+  '192.0.2.10',
   '--machine',
-  'mac=52:54:00:00:00:01,address=192.168.1.21,disk=/dev/sda,data=/dev/sdb',
+  'mac=52:54:00:00:00:01,address=192.0.2.21,disk=/dev/sda,data=/dev/sdb',
 ];
 
 function stateOf(t: TestContext): string {
@@ -60,7 +60,7 @@ test('init writes a plan, its schema and what follows from it; show, check and e
   assert.match(kfs(state, 'check').out, /cluster\.yaml: 1 machine, no problems/);
   assert.match(
     kfs(state, 'show').out,
-    /^n1 +192\.168\.1\.21 +52:54:00:00:00:01 +etcd control storage node +\/dev\/sda +\/dev\/sdb +manual$/m,
+    /^n1 +192\.0\.2\.21 +52:54:00:00:00:01 +etcd control storage node +\/dev\/sda +\/dev\/sdb +manual$/m,
   );
   assert.equal(JSON.parse(kfs(state, 'show', '--json').out).api.name, 'api.kfs.home.arpa');
   assert.match(kfs(state, 'env', 'n1').out, /^export KFS_DATA_DISKS='\/dev\/sdb'$/m);
@@ -68,7 +68,7 @@ test('init writes a plan, its schema and what follows from it; show, check and e
 
 test('remove takes a machine out of the plan, but not the first one, on which the others depend', t => {
   const state = stateOf(t);
-  const second = 'mac=52:54:00:00:00:02,address=192.168.1.22,disk=/dev/sda,data=/dev/sdb,roles=storage+node';
+  const second = 'mac=52:54:00:00:00:02,address=192.0.2.22,disk=/dev/sda,data=/dev/sdb,roles=storage+node';
   assert.equal(kfs(state, ...INIT, '--machine', second).err, '');
   const first = kfs(state, 'remove', 'n1');
   assert.match(first.err, /n1 is the first machine.*same name/s);
@@ -104,9 +104,9 @@ test('without a terminal init names the flags that are missing, and writes nothi
 
 test('answers that make no plan are told by their flags, and nothing is written', t => {
   const state = stateOf(t);
-  const init = kfs(state, ...INIT, '--pods', '192.168.0.0/16', '--name', 'Home');
+  const init = kfs(state, ...INIT, '--pods', '192.0.2.0/24', '--name', 'Home');
   assert.equal(init.status, 2);
-  assert.match(init.err, /--pods: the pod range 192\.168\.0\.0\/16 overlaps the subnet/);
+  assert.match(init.err, /--pods: the pod range 192\.0\.2\.0\/24 overlaps the subnet/);
   assert.match(init.err, /--name: `Home` is not a DNS label/);
   assert.ok(!existsSync(join(state, 'cluster.yaml')));
 });
@@ -208,13 +208,13 @@ function answering(
 const QUESTIONS: [string, string][] = [
   ["The cluster's name", '\r'],
   ['The DNS domain', '\r'],
-  ['The network that your router serves', '\x15192.168.7.0/24\r'],
+  ['The network that your router serves', '\x15192.0.2.0/24\r'],
   ["The router's address", '\r'],
-  ["192.168.7.1 isn't a time server (NTP)", 'time.example.org\r'],
-  ["This workstation's address", '192.168.7.10\r'],
+  ["192.0.2.1 isn't a time server (NTP)", 'time.example.org\r'],
+  ["This workstation's address", '192.0.2.10\r'],
   ['Name of machine 1', '\r'],
   ['n1: MAC address', '52:54:00:00:00:01\r'],
-  ['n1: the address', '192.168.7.21\r'],
+  ['n1: the address', '192.0.2.21\r'],
   ['n1: system disk', '\r'],
   ['n1: data disks', '/dev/sdb\r'],
   ['n1: roles', '\r'],
@@ -231,14 +231,14 @@ test('on a terminal init asks, offers a default for what has one, and writes the
   assert.equal(status, 0, screen);
   const plan = JSON.parse(kfs(state, 'show', '--json').out);
   assert.deepEqual(plan.network, {
-    subnet: '192.168.7.0/24',
-    router: '192.168.7.1',
-    workstation: '192.168.7.10',
-    dns: ['192.168.7.1'],
+    subnet: '192.0.2.0/24',
+    router: '192.0.2.1',
+    workstation: '192.0.2.10',
+    dns: ['192.0.2.1'],
     time: ['time.example.org'],
   });
   assert.deepEqual(plan.machines[0].roles, ['etcd', 'control', 'storage', 'node']);
-  assert.equal(plan.api.address, '192.168.7.254');
+  assert.equal(plan.api.address, '192.0.2.254');
 });
 
 test('a wrong answer is told at once and asked again; Ctrl-C writes nothing', {
@@ -248,10 +248,10 @@ test('a wrong answer is told at once and asked again; Ctrl-C writes nothing', {
   const state = stateOf(t);
   const { status, screen } = await answering(
     state,
-    ['init', '--name', 'x', '--domain', 'a.b', '--subnet', '10.0.0.0/24', '--router', '10.0.0.1'],
+    ['init', '--name', 'x', '--domain', 'a.b', '--subnet', '192.0.2.0/24', '--router', '192.0.2.1'],
     [
       ["isn't a time server", '\r'],
-      ["This workstation's address", '10.0.0.999\r'],
+      ["This workstation's address", '192.0.2.999\r'],
       ['is not an IPv4 address', '\x03'],
     ],
   );

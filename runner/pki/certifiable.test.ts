@@ -34,8 +34,8 @@ const REFUSED: [string, Partial<Plan>, RegExp][] = [
   ],
   [
     'with an API outside the subnet',
-    { api: { name: 'api.kfs.internal', address: '192.168.1.5' } },
-    /api\.address, 192\.168\.1\.5, is outside/,
+    { api: { name: 'api.kfs.internal', address: '192.0.2.5' } },
+    /api\.address, 192\.0\.2\.5, is outside/,
   ],
   ['with an address that is none', { machines: [machine(1, { address: 'n1' })] }, /not an IPv4 address/],
   [

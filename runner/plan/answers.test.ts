@@ -5,7 +5,7 @@ import { composePlan } from './compose.ts';
 import { parsePlan } from './load.ts';
 import { planSchema } from './schema.ts';
 
-const MACHINE = { mac: '52:54:00:00:00:01', address: '192.168.1.21', disk: '/dev/sda' };
+const MACHINE = { mac: '52:54:00:00:00:01', address: '192.0.2.21', disk: '/dev/sda' };
 
 test('a machine is read from one flag, lists by plus signs', () => {
   assert.deepEqual(
@@ -41,16 +41,16 @@ test('the first machine holds every role it can, a further one runs pods', () =>
 });
 
 test('the API gets a high address that nobody in the plan has', () => {
-  assert.equal(freeAddress('192.168.1.0/24', []), '192.168.1.254');
-  assert.equal(freeAddress('192.168.1.0/24', ['192.168.1.254', '192.168.1.253']), '192.168.1.252');
-  assert.equal(freeAddress('192.168.1.0/30', ['192.168.1.1', '192.168.1.2']), '');
+  assert.equal(freeAddress('192.0.2.0/24', []), '192.0.2.254');
+  assert.equal(freeAddress('192.0.2.0/24', ['192.0.2.254', '192.0.2.253']), '192.0.2.252');
+  assert.equal(freeAddress('192.0.2.0/30', ['192.0.2.1', '192.0.2.2']), '');
 });
 
 test('few answers make a plan that nothing is wrong with, and its text reads back as the same plan', () => {
   const written = planFrom({
-    subnet: '192.168.1.0/24',
-    workstation: '192.168.1.10',
-    machine: [MACHINE, { ...MACHINE, mac: '52-54-00-00-00-02', address: '192.168.1.22' }],
+    subnet: '192.0.2.0/24',
+    workstation: '192.0.2.10',
+    machine: [MACHINE, { ...MACHINE, mac: '52-54-00-00-00-02', address: '192.0.2.22' }],
   });
   const { plan, issues } = parsePlan(composePlan(written), 'cluster.yaml');
   assert.deepEqual(issues, []);

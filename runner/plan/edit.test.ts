@@ -21,26 +21,26 @@ const HAND = `# my cluster
 name: home      # the name
 
 network:
-    subnet:   192.168.1.0/24   # lan
-    router:   "192.168.1.1"
-    workstation: 192.168.1.10
+    subnet:   192.0.2.0/24   # lan
+    router:   "192.0.2.1"
+    workstation: 192.0.2.10
     dns:
-      - 192.168.1.1  # first
+      - 192.0.2.1  # first
       - 192.0.2.9      # second
-api: {address: 192.168.1.20}
+api: {address: 192.0.2.20}
 # --- machines
 machines:
   # the big ones
   - name: n1
     mac: 52-54-00-00-00-0A    # on the label
-    address: 192.168.1.21
+    address: 192.0.2.21
     roles: [etcd, control, storage, node]
     disk: /dev/vda
     data: [/dev/vdb]   # the big one
   # the second
   - name: n2   # two
     mac: 52:54:00:00:00:02
-    address: 192.168.1.22
+    address: 192.0.2.22
     roles:
     - node
     disk: /dev/vda
@@ -62,7 +62,7 @@ const edited = (...edits: PlanEdit[]) => {
 const NEW = {
   name: 'n3',
   mac: '52:54:00:00:00:03',
-  address: '192.168.1.23',
+  address: '192.0.2.23',
   roles: ['node'],
   disk: '/dev/sda',
   data: [],
@@ -77,9 +77,9 @@ const EDITS: [why: string, edit: PlanEdit, gone: string[], come: string[]][] = [
   ],
   [
     'a text in quotes keeps them',
-    { path: ['network', 'router'], value: '192.168.1.2' },
-    ['    router:   "192.168.1.1"'],
-    ['    router:   "192.168.1.2"'],
+    { path: ['network', 'router'], value: '192.0.2.2' },
+    ['    router:   "192.0.2.1"'],
+    ['    router:   "192.0.2.2"'],
   ],
   [
     'a list in one line stays in one',
@@ -89,9 +89,9 @@ const EDITS: [why: string, edit: PlanEdit, gone: string[], come: string[]][] = [
   ],
   [
     'an item of a list in lines',
-    { path: ['network', 'dns'], value: ['192.0.2.1', '192.0.2.9'] },
-    ['      - 192.168.1.1  # first'],
+    { path: ['network', 'dns'], value: ['192.0.2.7', '192.0.2.9'] },
     ['      - 192.0.2.1  # first'],
+    ['      - 192.0.2.7  # first'],
   ],
   [
     'an item more in a list in lines',
@@ -101,7 +101,7 @@ const EDITS: [why: string, edit: PlanEdit, gone: string[], come: string[]][] = [
   ],
   [
     'an item fewer in a list in lines',
-    { path: ['network', 'dns'], value: ['192.168.1.1'] },
+    { path: ['network', 'dns'], value: ['192.0.2.1'] },
     ['      - 192.0.2.9      # second'],
     [],
   ],
@@ -114,14 +114,14 @@ const EDITS: [why: string, edit: PlanEdit, gone: string[], come: string[]][] = [
   [
     'a list in lines removed',
     { path: ['network', 'dns'], value: null },
-    ['    dns:', '      - 192.168.1.1  # first', '      - 192.0.2.9      # second'],
+    ['    dns:', '      - 192.0.2.1  # first', '      - 192.0.2.9      # second'],
     [],
   ],
   [
     'a new field of a group in one line',
     { path: ['api', 'name'], value: 'k.kfs.home.arpa' },
-    ['api: {address: 192.168.1.20}'],
-    ['api: {address: 192.168.1.20, name: k.kfs.home.arpa}'],
+    ['api: {address: 192.0.2.20}'],
+    ['api: {address: 192.0.2.20, name: k.kfs.home.arpa}'],
   ],
   ['a new group', { path: ['ssh', 'user'], value: 'joe' }, [], ['ssh:', '  user: joe']],
   [
@@ -137,7 +137,7 @@ const EDITS: [why: string, edit: PlanEdit, gone: string[], come: string[]][] = [
     [
       '  - name: n3',
       '    mac: 52:54:00:00:00:03',
-      '    address: 192.168.1.23',
+      '    address: 192.0.2.23',
       '    roles: [node]',
       '    disk: /dev/sda',
       '    data: []',
@@ -186,13 +186,13 @@ test('edits that make a wrong plan return the text and what is wrong with it, at
     HAND,
     [
       { path: ['network', 'dns'], value: null },
-      { path: ['machines', 1, 'address'], value: '192.168.1.21' },
+      { path: ['machines', 1, 'address'], value: '192.0.2.21' },
     ],
     'c',
   );
   assert.equal(plan, undefined);
   assert.equal(issues.length, 1);
-  assert.match(text.split('\n')[(issues[0]?.place.line ?? 0) - 1] ?? '', /address: 192\.168\.1\.21/);
+  assert.match(text.split('\n')[(issues[0]?.place.line ?? 0) - 1] ?? '', /address: 192\.0\.2\.21/);
 });
 
 test('a value that YAML would read as something else is put in quotes', () => {
@@ -241,14 +241,14 @@ test('lines that end in CR LF go on doing so', () => {
 test('the plan that init writes keeps every comment through a change of every kind', () => {
   const text = composePlan({
     name: 'home',
-    network: { subnet: '192.168.1.0/24', router: '192.168.1.1', workstation: '192.168.1.10' },
-    api: { address: '192.168.1.20' },
+    network: { subnet: '192.0.2.0/24', router: '192.0.2.1', workstation: '192.0.2.10' },
+    api: { address: '192.0.2.20' },
     machines: [{ ...NEW, roles: ['etcd', 'control', 'node'] }],
   });
   const after = editPlan(
     text,
     [
-      { addMachine: { ...NEW, name: 'n4', mac: '52:54:00:00:00:04', address: '192.168.1.24' } },
+      { addMachine: { ...NEW, name: 'n4', mac: '52:54:00:00:00:04', address: '192.0.2.24' } },
       { path: ['ssh', 'key'], value: '~/.ssh/id' },
       { path: ['versions', 'etcd'], value: '3.6.9' },
     ],

@@ -17,23 +17,20 @@ const options = { checkout: '/checkout', path: '/usr/bin:/bin' };
 test('a step on a machine sees the cluster and the machine, and nothing of the workstation', () => {
   const env = environmentFor(plan, paths, 'n2', options);
   assert.equal(env.KFS_MACHINE, 'n2');
-  assert.equal(env.KFS_ADDRESS, '192.168.1.22');
+  assert.equal(env.KFS_ADDRESS, '192.0.2.22');
   assert.equal(env.KFS_MAC, '52:54:00:00:00:02');
   assert.equal(env.KFS_ROLES, 'etcd control storage node');
   assert.equal(env.KFS_DATA_DISKS, '/dev/vdb');
   assert.equal(env.KFS_FIRST, 'n1');
-  assert.equal(env.KFS_FIRST_ADDRESS, '192.168.1.21');
+  assert.equal(env.KFS_FIRST_ADDRESS, '192.0.2.21');
   assert.equal(env.KFS_MACHINES, 'n1 n2 n3');
-  assert.equal(env.KFS_ETCD_ADDRESSES, '192.168.1.21 192.168.1.22 192.168.1.23');
-  assert.equal(
-    env.KFS_ETCD_URLS,
-    'https://192.168.1.21:2379,https://192.168.1.22:2379,https://192.168.1.23:2379',
-  );
-  assert.equal(env.KFS_ETCD_SERVERS, 'https://192.168.1.22:2379');
-  assert.equal(env.KFS_CEPH_MONITORS, '[v2:192.168.1.21:3300],[v2:192.168.1.22:3300],[v2:192.168.1.23:3300]');
+  assert.equal(env.KFS_ETCD_ADDRESSES, '192.0.2.21 192.0.2.22 192.0.2.23');
+  assert.equal(env.KFS_ETCD_URLS, 'https://192.0.2.21:2379,https://192.0.2.22:2379,https://192.0.2.23:2379');
+  assert.equal(env.KFS_ETCD_SERVERS, 'https://192.0.2.22:2379');
+  assert.equal(env.KFS_CEPH_MONITORS, '[v2:192.0.2.21:3300],[v2:192.0.2.22:3300],[v2:192.0.2.23:3300]');
   assert.equal(env.KFS_API_SERVICE_ADDRESS, '10.96.0.1');
   assert.equal(env.KFS_CLUSTER_DNS, '10.96.0.10');
-  assert.equal(env.KFS_MIRROR, 'http://192.168.1.10:8080');
+  assert.equal(env.KFS_MIRROR, 'http://192.0.2.10:8080');
   assert.equal(env.KFS_VERSION_LOCAL_PATH_PROVISIONER, '0.0.37');
   assert.deepEqual(
     Object.keys(env).filter(name => !name.startsWith('KFS_')),
@@ -45,13 +42,13 @@ test('a step on a machine sees the cluster and the machine, and nothing of the w
 test('an API server on a machine without a member of etcd is told of all members', () => {
   const text = `${ONE}  - name: n2
     mac: 52:54:00:00:00:02
-    address: 192.168.1.22
+    address: 192.0.2.22
     roles: [control]
     disk: /dev/vda
 `;
   const { plan, issues } = parsePlan(text, 'cluster.yaml');
   assert.deepEqual(issues, []);
-  assert.equal(environmentFor(plan!, paths, 'n2', options).KFS_ETCD_SERVERS, 'https://192.168.1.21:2379');
+  assert.equal(environmentFor(plan!, paths, 'n2', options).KFS_ETCD_SERVERS, 'https://192.0.2.21:2379');
 });
 
 test('a step on the workstation sees folders and finds kfs, and no machine', () => {

@@ -18,8 +18,8 @@ test('a short plan is completed with defaults', () => {
   assert.deepEqual(issues, []);
   assert.equal(plan?.domain, 'kfs.home.arpa');
   assert.equal(plan?.api.name, 'api.kfs.home.arpa');
-  assert.deepEqual(plan?.network.dns, ['192.168.1.1']);
-  assert.deepEqual(plan?.network.time, ['192.168.1.1']);
+  assert.deepEqual(plan?.network.dns, ['192.0.2.1']);
+  assert.deepEqual(plan?.network.time, ['192.0.2.1']);
   assert.deepEqual([plan?.pods, plan?.services], ['10.244.0.0/16', '10.96.0.0/16']);
   assert.deepEqual(plan?.versions, { ...VERSIONS });
   assert.deepEqual([plan?.ssh.user, plan?.mirror.port, plan?.machines[0]?.power], ['core', 8080, 'manual']);
@@ -54,7 +54,7 @@ test('files of ssh are relative to the plan, and ~ is the home', () => {
 const SHAPE: [why: string, from: string, to: string, finding: string][] = [
   [
     'a field that is missing, at what it is missing from',
-    '  router: 192.168.1.1\n',
+    '  router: 192.0.2.1\n',
     '',
     '2:1: `network.router` is missing',
   ],
@@ -66,19 +66,14 @@ const SHAPE: [why: string, from: string, to: string, finding: string][] = [
     '4:3: there is no field `ruoter` in `network`',
   ],
   ['a name that is no label', 'name: home', 'name: My_Home', '1:7: `My_Home` is not a DNS label'],
-  [
-    'an address that is none',
-    '192.168.1.21',
-    '192.168.1.321',
-    '11:14: `192.168.1.321` is not an IPv4 address',
-  ],
+  ['an address that is none', '192.0.2.21', '192.0.2.321', '11:14: `192.0.2.321` is not an IPv4 address'],
   [
     'a range with host bits',
-    '192.168.1.0/24',
-    '192.168.1.7/24',
-    "3:11: `192.168.1.7/24` doesn't start with the first address of the range",
+    '192.0.2.0/24',
+    '192.0.2.7/24',
+    "3:11: `192.0.2.7/24` doesn't start with the first address of the range",
   ],
-  ['a range that is none', '192.168.1.0/24', '192.168.1.0', '3:11: `192.168.1.0` is not an IPv4 range'],
+  ['a range that is none', '192.0.2.0/24', '192.0.2.0', '3:11: `192.0.2.0` is not an IPv4 range'],
   [
     'a MAC that is none',
     '52:54:00:00:00:01',
@@ -207,7 +202,7 @@ test('a misspelt field is answered with the right one', () => {
 
 test('all problems are told at once, of form and of sense, in the order of the file', () => {
   const text = replaced(
-    replaced(replaced(THREE, 'name: home', 'name: HOME'), '192.168.1.22', '192.168.1.21'),
+    replaced(replaced(THREE, 'name: home', 'name: HOME'), '192.0.2.22', '192.0.2.21'),
     ':00:03',
     ':00:0x',
   );
@@ -310,7 +305,7 @@ test('roles of other programs are each told once', () => {
 
 test('a machine may take over what another one says', () => {
   const first = replaced(ONE, '  - name: n1', '  - &n1\n    name: n1');
-  const text = `${first}  - { <<: *n1, name: n2, mac: 52:54:00:00:00:02, address: 192.168.1.22, roles: [node] }\n`;
+  const text = `${first}  - { <<: *n1, name: n2, mac: 52:54:00:00:00:02, address: 192.0.2.22, roles: [node] }\n`;
   const { plan, issues } = parsePlan(text, 'cluster.yaml');
   assert.deepEqual(issues, []);
   assert.deepEqual(

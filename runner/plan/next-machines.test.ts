@@ -14,8 +14,8 @@ test('two machines more hold everything that the first one holds', () => {
   assert.deepEqual(
     joined.map(({ name, mac, address }) => [name, mac, address]),
     [
-      ['n2', '52:54:00:00:00:02', '192.168.1.22'],
-      ['n3', '52:54:00:00:00:03', '192.168.1.23'],
+      ['n2', '52:54:00:00:00:02', '192.0.2.22'],
+      ['n3', '52:54:00:00:00:03', '192.0.2.23'],
     ],
   );
   for (const { roles, disk, data, power } of joined)
@@ -38,8 +38,8 @@ test('one machine more than two does not make an even number of members', () => 
 });
 
 test('an address that something else has is left out', () => {
-  const api = plan(replaced(ONE, '192.168.1.20', '192.168.1.22'));
-  assert.equal(nextMachines(api, [MAC])[0]?.address, '192.168.1.23');
+  const api = plan(replaced(ONE, '192.0.2.20', '192.0.2.22'));
+  assert.equal(nextMachines(api, [MAC])[0]?.address, '192.0.2.23');
 });
 
 test('what is said of a machine holds', () => {

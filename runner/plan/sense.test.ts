@@ -5,10 +5,10 @@ import { ONE, replaced, THREE } from './testing/plans.ts';
 
 /** Each a plan that is right but for one line, and the line and words by which it must be found. */
 const BAD: [why: string, text: string, line: number, what: RegExp][] = [
-  ['pods in the subnet', `${ONE}pods: 192.168.0.0/16\n`, 15, /the pod range .* overlaps the subnet/],
+  ['pods in the subnet', `${ONE}pods: 192.0.2.0/24\n`, 15, /the pod range .* overlaps the subnet/],
   [
     'Services in the subnet',
-    `${ONE}services: 192.168.1.128/26\n`,
+    `${ONE}services: 192.0.2.128/26\n`,
     15,
     /the Service range .* overlaps the subnet/,
   ],
@@ -28,101 +28,93 @@ const BAD: [why: string, text: string, line: number, what: RegExp][] = [
   ['a multicast range', `${ONE}services: 239.1.0.0/16\n`, 15, /multicast/],
   [
     'a machine outside the subnet',
-    replaced(ONE, '192.168.1.21', '192.168.2.21'),
+    replaced(ONE, '192.0.2.21', '10.77.0.21'),
     11,
-    /n1 has 192\.168\.2\.21, which is outside the subnet/,
+    /n1 has 10\.77\.0\.21, which is outside the subnet/,
   ],
   [
     'a router outside the subnet',
-    replaced(ONE, 'router: 192.168.1.1', 'router: 192.168.2.1'),
+    replaced(ONE, 'router: 192.0.2.1', 'router: 10.77.0.1'),
     4,
     /the router .* outside the subnet/,
   ],
   [
     'a workstation outside the subnet',
-    replaced(ONE, '192.168.1.10', '10.0.0.10'),
+    replaced(ONE, '192.0.2.10', '10.0.0.10'),
     5,
     /the workstation .* outside the subnet/,
   ],
   [
     'the API outside the subnet',
-    replaced(ONE, '192.168.1.20', '192.168.3.20'),
+    replaced(ONE, '192.0.2.20', '10.77.0.20'),
     7,
     /the API .* outside the subnet/,
   ],
   [
     'the API in the Service range',
-    replaced(ONE, '192.168.1.20', '10.96.0.1'),
+    replaced(ONE, '192.0.2.20', '10.96.0.1'),
     7,
     /the API .* in the Service range/,
   ],
   [
     'a machine among the other devices',
-    replaced(
-      ONE,
-      'workstation: 192.168.1.10',
-      'devices: 192.168.1.15-192.168.1.99\n  workstation: 192.168.1.10',
-    ),
+    replaced(ONE, 'workstation: 192.0.2.10', 'devices: 192.0.2.15-192.0.2.99\n  workstation: 192.0.2.10'),
     5,
     /the range for other devices, .* contains the address of n1/,
   ],
   [
     'other devices outside the subnet',
-    replaced(
-      ONE,
-      'workstation: 192.168.1.10',
-      'devices: 192.168.2.1-192.168.2.9\n  workstation: 192.168.1.10',
-    ),
+    replaced(ONE, 'workstation: 192.0.2.10', 'devices: 10.77.0.1-10.77.0.9\n  workstation: 192.0.2.10'),
     5,
     /isn't inside the subnet/,
   ],
-  ['a machine in the pod range', replaced(ONE, '192.168.1.21', '10.244.0.5'), 11, /n1 .* in the pod range/],
+  ['a machine in the pod range', replaced(ONE, '192.0.2.21', '10.244.0.5'), 11, /n1 .* in the pod range/],
   [
     'a machine with the network address',
-    replaced(ONE, '192.168.1.21', '192.168.1.0'),
+    replaced(ONE, '192.0.2.21', '192.0.2.0'),
     11,
     /the address of the network itself/,
   ],
-  ['a machine with the broadcast address', replaced(ONE, '192.168.1.21', '192.168.1.255'), 11, /broadcast/],
+  ['a machine with the broadcast address', replaced(ONE, '192.0.2.21', '192.0.2.255'), 11, /broadcast/],
   [
     "a machine with the router's address",
-    replaced(ONE, '192.168.1.21', '192.168.1.1'),
+    replaced(ONE, '192.0.2.21', '192.0.2.1'),
     11,
     /and so has the router/,
   ],
   [
     "a machine with the workstation's address",
-    replaced(ONE, '192.168.1.21', '192.168.1.10'),
+    replaced(ONE, '192.0.2.21', '192.0.2.10'),
     11,
     /and so has the workstation/,
   ],
   [
     'two machines with one address',
-    replaced(THREE, '192.168.1.23', '192.168.1.22'),
+    replaced(THREE, '192.0.2.23', '192.0.2.22'),
     23,
-    /n3 has 192\.168\.1\.22, and so has n2/,
+    /n3 has 192\.0\.2\.22, and so has n2/,
   ],
   [
     "the API with the router's address",
-    replaced(ONE, '192.168.1.20', '192.168.1.1'),
+    replaced(ONE, '192.0.2.20', '192.0.2.1'),
     7,
     /the API .* the address of the router/,
   ],
   [
     "the API with the workstation's address",
-    replaced(ONE, '192.168.1.20', '192.168.1.10'),
+    replaced(ONE, '192.0.2.20', '192.0.2.10'),
     7,
     /the API .* the address of the workstation/,
   ],
   [
     'the API with one of three control machines',
-    replaced(THREE, '192.168.1.20', '192.168.1.21'),
+    replaced(THREE, '192.0.2.20', '192.0.2.21'),
     7,
     /the address of n1, but 3 machines/,
   ],
   [
     'the API with a machine that is not control',
-    replaced(nodeSecond(), '192.168.1.20', '192.168.1.22'),
+    replaced(nodeSecond(), '192.0.2.20', '192.0.2.22'),
     7,
     /n2, which doesn't have the role control/,
   ],
@@ -134,9 +126,9 @@ const BAD: [why: string, text: string, line: number, what: RegExp][] = [
   ],
   [
     'a time server that is a machine',
-    replaced(ONE, '  workstation', '  time: [192.168.1.21]\n  workstation'),
+    replaced(ONE, '  workstation', '  time: [192.0.2.21]\n  workstation'),
     5,
-    /the time server 192\.168\.1\.21 is n1/,
+    /the time server 192\.0\.2\.21 is n1/,
   ],
   ['a subnet with too little room', tiny(), 3, /room for 2 addresses/],
   [
@@ -247,10 +239,10 @@ function nodeSecond(): string {
 
 function tiny(): string {
   return replaced(
-    replaced(ONE, '192.168.1.0/24', '192.168.1.20/30'),
-    'router: 192.168.1.1',
-    'router: 192.168.1.22',
-  ).replace('192.168.1.10', '192.168.1.22');
+    replaced(ONE, '192.0.2.0/24', '192.0.2.20/30'),
+    'router: 192.0.2.1',
+    'router: 192.0.2.22',
+  ).replace('192.0.2.10', '192.0.2.22');
 }
 
 for (const [why, text, line, what] of BAD) {
@@ -271,8 +263,8 @@ const GOOD: [why: string, text: string][] = [
   ['one machine with every role', ONE],
   ['three machines with every role', THREE],
   ['a second machine that only runs pods', nodeSecond()],
-  ['the API at the only control machine', replaced(ONE, '192.168.1.20', '192.168.1.21')],
-  ['the workstation is the router', replaced(ONE, '192.168.1.10', '192.168.1.1')],
+  ['the API at the only control machine', replaced(ONE, '192.0.2.20', '192.0.2.21')],
+  ['the workstation is the router', replaced(ONE, '192.0.2.10', '192.0.2.1')],
   ['no storage at all', replaced(replaced(ONE, 'storage, ', ''), '    data: [/dev/vdb]\n', '')],
   [
     'DNS and time from outside',

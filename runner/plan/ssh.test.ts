@@ -51,7 +51,7 @@ test("a machine is reached at its address, as the plan's user, under the key pin
 }, t => {
   const state = folder(t);
   const settings = settingsOf(t, { state });
-  assert.equal(settings.hostname, '192.168.1.22');
+  assert.equal(settings.hostname, '192.0.2.22');
   assert.equal(settings.user, 'core');
   assert.equal(settings.hostkeyalias, 'n2');
   assert.equal(settings.userknownhostsfile, statePaths(state).knownHosts);
@@ -63,7 +63,7 @@ test("a machine is reached at its address, as the plan's user, under the key pin
 });
 
 test('by its address and its full name a machine is held to the same key', { skip }, t => {
-  for (const host of ['192.168.1.22', 'n2.kfs.home.arpa']) {
+  for (const host of ['192.0.2.22', 'n2.kfs.home.arpa']) {
     assert.equal(settingsOf(t, { host }).hostkeyalias, 'n2', host);
   }
 });
@@ -101,7 +101,7 @@ test("the reader's own ssh settings are respected where they do not loosen trust
   const state = folder(t);
   const settings = settingsOf(t, { state, userConfig: LOOSE });
   pinned(settings, statePaths(state).knownHosts);
-  assert.equal(settings.hostname, '192.168.1.22');
+  assert.equal(settings.hostname, '192.0.2.22');
   assert.equal(settings.compression, 'yes');
   assert.equal(settings.proxyjump, 'bastion');
 });

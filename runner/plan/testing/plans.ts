@@ -2,15 +2,15 @@
 export const ONE = `\
 name: home
 network:
-  subnet: 192.168.1.0/24
-  router: 192.168.1.1
-  workstation: 192.168.1.10
+  subnet: 192.0.2.0/24
+  router: 192.0.2.1
+  workstation: 192.0.2.10
 api:
-  address: 192.168.1.20
+  address: 192.0.2.20
 machines:
   - name: n1
     mac: 52:54:00:00:00:01
-    address: 192.168.1.21
+    address: 192.0.2.21
     roles: [etcd, control, storage, node]
     disk: /dev/vda
     data: [/dev/vdb]
@@ -19,7 +19,7 @@ machines:
 const more = (index: number): string => `\
   - name: n${index}
     mac: 52:54:00:00:00:0${index}
-    address: 192.168.1.2${index}
+    address: 192.0.2.2${index}
     roles: [etcd, control, storage, node]
     disk: /dev/vda
     data: [/dev/vdb]

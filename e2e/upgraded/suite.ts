@@ -11,6 +11,7 @@ import { duration } from '../../runner/duration.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { type BookLab, type Ended, inBookLab } from '../book/book-lab.ts';
 import { holds } from '../book/trial.ts';
+import { cacheIsFreed } from './cache.ts';
 import { DISK, EDITION, isHere, writeBook } from './edition.ts';
 import { differences, lookAt, putIn, storeImage } from './mine.ts';
 
@@ -63,6 +64,7 @@ async function comesAlong(lab: BookLab, { signal }: SuiteContext): Promise<Count
   });
   await test('a second run changes nothing on three machines', async () =>
     failure(await lab.kfs('run', '--twice', '--to', GROWN)));
+  await test('cached files are freed before the kubelet ends pods for them', () => cacheIsFreed(lab));
   return counts;
 }
 

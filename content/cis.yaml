@@ -606,6 +606,12 @@ sections:
         on: control
         steps: [control-audit]
         show: |
+          # Each server logs only its own requests. It refuses these, which have no credentials, and logs them.
+          for path in api/v1/namespaces/default/{secrets,pods,serviceaccounts/default/token} \
+            apis/certificates.k8s.io/v1/certificatesigningrequests; do
+            curl --silent --insecure --output /dev/null --write-out '%{http_code}\n' --max-time 10 \
+              --request POST "https://$KFS_ADDRESS:6443/$path"
+          done | every '^401$'
           log() { sudo sh -c 'zcat --force /var/log/kubernetes/audit*' |
             jq --raw-input --raw-output "fromjson? | $1"; }
           log 'select(.objectRef.resource == "secrets") |

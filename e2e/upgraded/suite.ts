@@ -64,6 +64,7 @@ async function comesAlong(lab: BookLab, { signal }: SuiteContext): Promise<Count
   });
   await test('a second run changes nothing on three machines', async () =>
     failure(await lab.kfs('run', '--twice', '--to', GROWN)));
+  await test('three machines meet the CIS benchmark', async () => failure(await lab.kfs('cis')));
   await test('cached files are freed before the kubelet ends pods for them', () => cacheIsFreed(lab));
   return counts;
 }

@@ -199,10 +199,11 @@ export class Cells {
     return found;
   }
 
-  /** The needs that its result stands on. */
+  /** The needs that its result stands on. The stick is only a tool: a machine that runs doesn't depend on it. */
   #basis(step: Step, subject: string): Need[] {
     return needsOf(this.#sources.book, step, subject).filter(
-      need => need.step.kind === 'step' || (need.explicit && need.step.kind === 'event'),
+      ({ step: { kind, byHand }, explicit }) =>
+        !byHand && (kind === 'step' || (explicit && kind === 'event')),
     );
   }
 

@@ -6,6 +6,7 @@
 import { readTranscript, TranscriptWriter } from '../journal/transcript.ts';
 import { ofLab } from '../plan/plan.ts';
 import type { ActiveRun, Verdict } from './active-run.ts';
+import { refusal } from './conclude.ts';
 import type { Core } from './core.ts';
 import { follow, start, unheard, verdictOf } from './execute.ts';
 import { flushSubject } from './flush.ts';
@@ -16,6 +17,7 @@ import { see, waitForBoot } from './machine-seen.ts';
 import { NEVER_STARTED, saysNeverStarted } from './never-started.ts';
 import { pastTheStick } from './past-the-stick.ts';
 import { spared } from './spared.ts';
+import { unprovenNeed } from './unproven-need.ts';
 
 export interface Asked {
   /** The machine's name as typed, for a step that destroys. */
@@ -37,6 +39,9 @@ export async function work(core: Core, active: ActiveRun, asked: Asked): Promise
   if (rehearsal) return rehearsal;
   const before = step.kind === 'step' ? await checkBefore(core, active, asked) : undefined;
   if (before) return before;
+  // Only now: a machine that was installed over the network has passed its check without the stick.
+  const unprepared = unprovenNeed(core, active, need => need.byHand === true);
+  if (unprepared) return refusal(unprepared);
   const unconfirmed = confirmation(core, active, asked);
   if (unconfirmed) return unconfirmed;
   if (step.handsMs !== undefined) return (await waitForHands(core, active)) ?? after(core, active);

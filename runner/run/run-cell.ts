@@ -12,6 +12,7 @@ import { type Asked, work } from './order.ts';
 import { leftOn, rejoin, resume } from './resume.ts';
 import type { RunRequest, RunResult } from './runner.ts';
 import { hostOf } from './subjects.ts';
+import { unprovenNeed } from './unproven-need.ts';
 
 /** What a job sees when nobody looks, or before a page has said its size. */
 const DEFAULT_SIZE = { columns: 120, rows: 32 };
@@ -103,7 +104,7 @@ async function approach(core: Core, active: ActiveRun): Promise<KfsError | undef
   active.away = failed !== undefined;
   if (step.reboots && machine.name === 'workstation' && subject !== 'workstation')
     await see(core, core.hosts.machine(subject), signal).catch(() => {});
-  return active.fields.mode === 'check' ? undefined : unprovenNeed(core, step, subject);
+  return active.fields.mode === 'check' ? undefined : unprovenNeed(core, active, need => !need.byHand);
 }
 
 /** A runner that was killed this moment holds its lock a little longer. */
@@ -123,17 +124,6 @@ async function lock(active: ActiveRun): Promise<void> {
 /** The machine of a `hands` step may not be there yet; only another runner's lock keeps us out. */
 const mayBeAway = (step: Step, error: unknown): boolean =>
   step.handsMs !== undefined && error instanceof KfsError && error.code !== 'machine-locked';
-
-function unprovenNeed(core: Core, step: Step, subject: string): KfsError | undefined {
-  const [first, ...rest] = core.cells().unproven(step, subject);
-  if (!first) return undefined;
-  const status = core.cells().cell(first)?.status ?? 'todo';
-  const more = rest.length > 0 ? ` (and ${rest.length} more)` : '';
-  const where = first.subject === subject ? '' : ` on ${first.subject}`;
-  return new KfsError('needs-unproven', `needs \`${first.step}\`${where}, which is ${status}${more}`, {
-    next: `run \`${first.step}\` first, or run all steps up to this one`,
-  });
-}
 
 function asObstacle(error: unknown): KfsError {
   if (error instanceof KfsError) return error;

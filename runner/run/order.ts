@@ -40,7 +40,7 @@ export async function work(core: Core, active: ActiveRun, asked: Asked): Promise
   const before = step.kind === 'step' ? await checkBefore(core, active, asked) : undefined;
   if (before) return before;
   // Only now: a machine that was installed over the network has passed its check without the stick.
-  const unprepared = unprovenNeed(core, active, need => need.byHand === true);
+  const unprepared = step.handsMs !== undefined && unprovenNeed(core, active, need => need.byHand === true);
   if (unprepared) return refusal(unprepared);
   const unconfirmed = confirmation(core, active, asked);
   if (unconfirmed) return unconfirmed;

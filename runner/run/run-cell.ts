@@ -104,7 +104,8 @@ async function approach(core: Core, active: ActiveRun): Promise<KfsError | undef
   active.away = failed !== undefined;
   if (step.reboots && machine.name === 'workstation' && subject !== 'workstation')
     await see(core, core.hosts.machine(subject), signal).catch(() => {});
-  return active.fields.mode === 'check' ? undefined : unprovenNeed(core, active, need => !need.byHand);
+  if (active.fields.mode === 'check') return undefined;
+  return unprovenNeed(core, active, need => step.handsMs === undefined || !need.byHand);
 }
 
 /** A runner that was killed this moment holds its lock a little longer. */

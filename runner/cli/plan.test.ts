@@ -104,9 +104,9 @@ test('without a terminal init names the flags that are missing, and writes nothi
 
 test('answers that make no plan are told by their flags, and nothing is written', t => {
   const state = stateOf(t);
-  const init = kfs(state, ...INIT, '--pods', '192.0.2.0/24', '--name', 'Home');
+  const init = kfs(state, ...INIT, '--pods', '192.0.2.0/23', '--name', 'Home');
   assert.equal(init.status, 2);
-  assert.match(init.err, /--pods: the pod range 192\.0\.2\.0\/24 overlaps the subnet/);
+  assert.match(init.err, /--pods: the pod range 192\.0\.2\.0\/23 overlaps the subnet/);
   assert.match(init.err, /--name: `Home` is not a DNS label/);
   assert.ok(!existsSync(join(state, 'cluster.yaml')));
 });

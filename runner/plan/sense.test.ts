@@ -5,7 +5,7 @@ import { ONE, replaced, THREE } from './testing/plans.ts';
 
 /** Each a plan that is right but for one line, and the line and words by which it must be found. */
 const BAD: [why: string, text: string, line: number, what: RegExp][] = [
-  ['pods in the subnet', `${ONE}pods: 192.0.2.0/24\n`, 15, /the pod range .* overlaps the subnet/],
+  ['pods in the subnet', `${ONE}pods: 192.0.2.0/23\n`, 15, /the pod range .* overlaps the subnet/],
   [
     'Services in the subnet',
     `${ONE}services: 192.0.2.128/26\n`,

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '../../machine/testing/sshd.ts';
 import { resultsOf } from './passed/results.ts';
 
 /** Node's runner with one file of tests. */
@@ -36,7 +36,7 @@ test('a file that has left something open is named when the runner is stopped', 
     t,
     "setTimeout(() => {}, 60_000); (await import('node:fs')).writeFileSync('begun', '');",
   );
-  while (!existsSync(join(cwd, 'begun'))) await sleep(50, undefined, { signal: t.signal });
+  await eventually(() => existsSync(join(cwd, 'begun')));
   runner.kill();
   assert.equal((await failures)[0], "a.test.mjs: didn't end");
 });

@@ -1,7 +1,7 @@
 /** Joins a terminal to a machine's serial console. */
 import { createConnection } from 'node:net';
 import type { ReadStream, WriteStream } from 'node:tty';
-import { KfsError } from '../runner/errors.ts';
+import { KfsError } from '../base/errors.ts';
 
 /** Ctrl-], as telnet has it: no program that matters uses it. */
 export const LEAVE_KEY = 0x1d;

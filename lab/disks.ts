@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, open, readdir, rename, rm, stat, truncate } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { KfsError } from '../runner/errors.ts';
+import { KfsError } from '../base/errors.ts';
 import { needSpace } from '../software/builder/cache.ts';
 import { run } from '../software/builder/process.ts';
 import { type LabPaths, type MachinePaths, machinePaths } from './paths.ts';

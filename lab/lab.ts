@@ -3,14 +3,14 @@ import { existsSync } from 'node:fs';
 import { mkdir, readFile, rm } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { KfsError } from '../runner/errors.ts';
+import { KfsError } from '../base/errors.ts';
 import { type Lock, type Report, shareLock, takeLock } from '../software/builder/cache.ts';
 import { replaceFile } from '../software/place.ts';
+import { heldStill } from './checkpoints/running.ts';
+import { type About, CheckpointStore, type StateParts } from './checkpoints/states.ts';
 import { blank, ensureDisks, needLabSpace, refuseOtherSizes } from './disks.ts';
 import { type Engine, engineOf, ensureFirmware } from './engine.ts';
 import { type Action, ask, type LabStatus } from './keeper/protocol.ts';
-import { heldStill } from './kept/running.ts';
-import { type About, KeptStates, type StateParts } from './kept/states.ts';
 import { keeperPid, startKeeper, stopKeeper } from './launch.ts';
 import { readBootFile } from './machine/boot.ts';
 import { refuseNoStick } from './machine/stick.ts';
@@ -18,7 +18,7 @@ import { chooseUplink } from './network/uplink.ts';
 import { ensurePrograms } from './packages.ts';
 import { type LabPaths, labPaths, machinePaths } from './paths.ts';
 import { requireHost } from './probe.ts';
-import { forgetRestore, restore, restoreKept } from './restore.ts';
+import { forgetRestore, restore, restoreCheckpoint } from './restore.ts';
 import { removeSaveDrafts, save } from './saves.ts';
 import {
   backendOf,
@@ -301,7 +301,7 @@ export class Lab {
     name: string,
     about: About,
     parts: StateParts,
-    states = new KeptStates(),
+    states = new CheckpointStore(),
     signal?: AbortSignal,
   ): Promise<void> {
     await this.withDisks(async () => {
@@ -314,17 +314,17 @@ export class Lab {
   }
 
   /** Puts a kept state back: machines that are on lose their power, and all are off then. `present`: see `restore.ts`. */
-  async restoreKept(
+  async restoreCheckpoint(
     name: string,
     present: string[],
-    states = new KeptStates(),
+    states = new CheckpointStore(),
     settle: (folder: string) => Promise<void> = async () => {},
   ): Promise<void> {
     await this.withDisks(async () => {
       const status = await this.status();
       const on = status.up ? status.machines.filter(({ power }) => power !== 'off') : [];
       for (const machine of on) await this.power(machine.name, 'cut');
-      await restoreKept(this.paths, states, name, dirname(this.paths.root), present, settle);
+      await restoreCheckpoint(this.paths, states, name, dirname(this.paths.root), present, settle);
     });
   }
 

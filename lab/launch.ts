@@ -4,7 +4,7 @@ import { existsSync, openSync } from 'node:fs';
 import { chmod, lstat, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { KfsError } from '../runner/errors.ts';
+import { KfsError } from '../base/errors.ts';
 import { startTime } from '../software/builder/cache.ts';
 import { ask, type Launch } from './keeper/protocol.ts';
 import { uplinkArgv, uplinkLog } from './network/uplink.ts';

@@ -1,5 +1,5 @@
 /** Debian packages that a lab needs on this host, and why. */
-import { ensurePackages, type HostPackage, missingPackages } from '../runner/host-packages.ts';
+import { ensurePackages, type HostPackage, missingPackages } from '../base/host-packages.ts';
 import type { Report } from '../software/builder/cache.ts';
 
 /** What a lab uses besides util-linux, bash and OpenSSH. */

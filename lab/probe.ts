@@ -1,8 +1,8 @@
 /** What this host allows, with the reason where it does not, and what to do about it. */
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, statfsSync } from 'node:fs';
-import { KfsError } from '../runner/errors.ts';
-import { findProgram, installLine, missingPackages } from '../runner/host-packages.ts';
+import { KfsError } from '../base/errors.ts';
+import { findProgram, installLine, missingPackages } from '../base/host-packages.ts';
 import { namespacesDenied } from '../software/builder/namespaces.ts';
 import { kvmClosed } from './kvm.ts';
 import { chooseUplink } from './network/uplink.ts';

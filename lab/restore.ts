@@ -6,10 +6,10 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, rename, rm } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { KfsError } from '../runner/errors.ts';
+import { KfsError } from '../base/errors.ts';
 import { replaceFile } from '../software/place.ts';
+import type { CheckpointStore } from './checkpoints/states.ts';
 import { copySparse, diskUse, needLabSpace } from './disks.ts';
-import type { KeptStates } from './kept/states.ts';
 import type { LabPaths } from './paths.ts';
 import { checkName, listSaves, type Manifest } from './saves.ts';
 
@@ -70,9 +70,9 @@ export async function restore(
  * The same for a state that is kept for every lab. `root`: the folder that its paths begin at. `settle` may change what
  * comes back, in the folder where it is prepared.
  */
-export async function restoreKept(
+export async function restoreCheckpoint(
   paths: LabPaths,
-  states: KeptStates,
+  states: CheckpointStore,
   name: string,
   root: string,
   present: string[],

@@ -5,50 +5,62 @@ import { test } from 'node:test';
 
 const ROOT = resolve(import.meta.dirname, '..');
 
-/** Which layers may be imported by which; what is not listed may not. Types count like values. */
+/** The engine, and what it works with. */
+const ENGINE = [
+  'runner/events.ts',
+  'runner/state.ts',
+  'runner/book',
+  'runner/plan',
+  'runner/machine',
+  'runner/journal',
+  'runner/run',
+];
+
+/** Which layers may be imported by which, beside `base`; what is not listed may not. Types count like values. */
 const MAY_IMPORT: Record<string, string[]> = {
-  'runner/errors.ts': [],
-  'runner/duration.ts': [],
-  'runner/interrupt.ts': [],
+  base: [],
+  software: [],
+  lab: ['software'],
   'runner/near.ts': [],
   'runner/home.ts': [],
   'runner/state.ts': [],
-  'runner/host-packages.ts': ['runner/errors.ts'],
+  'runner/state': ['runner/state.ts', 'lab'],
   'runner/events.ts': ['runner/book'],
-  'runner/book': ['runner/errors.ts', 'runner/duration.ts'],
-  'runner/plan': ['runner/errors.ts', 'runner/near.ts', 'runner/home.ts', 'runner/state.ts'],
-  'runner/machine': ['runner/errors.ts'],
+  'runner/book': [],
+  'runner/plan': ['runner/near.ts', 'runner/home.ts', 'runner/state.ts'],
+  'runner/machine': [],
   'runner/pki/summary.ts': [],
-  'runner/pki': ['runner/errors.ts', 'runner/state.ts', 'runner/plan', 'runner/pki/summary.ts'],
-  'runner/cis': ['runner/errors.ts', 'runner/state.ts', 'runner/plan', 'runner/machine'],
-  'runner/journal': ['runner/errors.ts', 'runner/events.ts', 'runner/state.ts'],
-  'runner/run': [
-    'runner/errors.ts',
-    'runner/duration.ts',
-    'runner/events.ts',
-    'runner/state.ts',
-    'runner/book',
-    'runner/plan',
-    'runner/machine',
-    'runner/journal',
+  'runner/pki': ['runner/state.ts', 'runner/plan', 'runner/pki/summary.ts'],
+  'runner/cis': ['runner/state.ts', 'runner/plan', 'runner/machine'],
+  'runner/journal': ['runner/events.ts', 'runner/state.ts'],
+  'runner/run': ENGINE,
+  'runner/protocol': ['runner/events.ts', 'runner/book', 'runner/pki/summary.ts'],
+  'runner/install': ['runner/state.ts', 'runner/plan', 'software'],
+  'runner/lab': [...ENGINE, 'runner/state', 'runner/pki', 'runner/protocol', 'lab', 'software'],
+  'runner/cluster': [
+    ...ENGINE,
+    'runner/near.ts',
+    'runner/state',
+    'runner/pki',
+    'runner/install',
+    'runner/lab',
+    'software',
   ],
-  'runner/protocol': ['runner/errors.ts', 'runner/events.ts', 'runner/book', 'runner/pki/summary.ts'],
-  'components/browser': ['runner/protocol', 'runner/events.ts', 'runner/duration.ts'],
-  'components/build': ['runner/book', 'runner/errors.ts', 'runner/duration.ts'],
-  lab: ['runner/errors.ts', 'runner/host-packages.ts', 'software'],
-  software: ['runner/errors.ts', 'runner/duration.ts', 'runner/host-packages.ts', 'runner/interrupt.ts'],
+  'runner/server': [
+    ...ENGINE,
+    'runner/pki',
+    'runner/pki/summary.ts',
+    'runner/protocol',
+    'runner/install',
+    'runner/cluster',
+  ],
+  'runner/publish': [...ENGINE, 'runner/server', 'components'],
+  'components/browser': ['runner/protocol', 'runner/events.ts'],
+  'components/build': ['runner/book'],
 };
 
-/** Free to import anything: they wire. */
-const WIRING = [
-  'runner/server',
-  'runner/cli',
-  'runner/architecture.ts',
-  'e2e',
-  'components',
-  'pages',
-  'astro.config.mjs',
-];
+/** Free to import anything but the command line: they wire. */
+const WIRING = ['runner/cli', 'runner/architecture.ts', 'e2e', 'components', 'pages', 'astro.config.mjs'];
 
 const LAYERS = [...Object.keys(MAY_IMPORT), ...WIRING].sort((a, b) => b.length - a.length);
 
@@ -59,7 +71,7 @@ const layerOf = (path: string): string | undefined => {
 };
 
 const sources = (): string[] =>
-  globSync(['{runner,components,lab,software,e2e,pages}/**/*.{ts,astro}'], { cwd: ROOT }).filter(
+  globSync(['{base,runner,components,lab,software,e2e,pages}/**/*.{ts,astro}'], { cwd: ROOT }).filter(
     file => !file.endsWith('.d.ts'),
   );
 
@@ -80,10 +92,30 @@ test('dependencies point one way: no layer imports what it may not', () => {
     if (!allowed || file.endsWith('.test.ts') || file.includes('/testing/')) continue;
     for (const target of importsOf(file)) {
       const other = layerOf(target);
-      if (other && other !== layer && !allowed.includes(other)) wrong.push(`${file} imports ${target}`);
+      if (other && ![layer, 'base', ...allowed].includes(other)) wrong.push(`${file} imports ${target}`);
     }
   }
   assert.deepEqual(wrong, []);
+});
+
+const isTest = (file: string): boolean =>
+  /\.(test|spec|bench)\.ts$|\/testing\/|\/bench\.ts$|^e2e\//.test(file);
+const outsideCli = (): string[] => sources().filter(file => layerOf(file) !== 'runner/cli');
+const containing = (files: string[], pattern: RegExp): string[] =>
+  files.filter(file => pattern.test(readFileSync(join(ROOT, file), 'utf8')));
+
+test('only the command line imports commander', () => {
+  assert.deepEqual(containing(outsideCli(), /['"]commander['"][;)]/), []);
+});
+
+test('nothing imports the command line', () => {
+  const importers = outsideCli().filter(file => importsOf(file).some(one => layerOf(one) === 'runner/cli'));
+  assert.deepEqual(importers, []);
+});
+
+test('what operates a cluster prints nothing', () => {
+  const files = sources().filter(file => layerOf(file) === 'runner/cluster' && !isTest(file));
+  assert.deepEqual(containing(files, /\bconsole\.\w+\(|process\.std(out|err)/), []);
 });
 
 test('no file imports itself by way of others', () => {
@@ -102,7 +134,7 @@ test('no file imports itself by way of others', () => {
 });
 
 test('the tests above see an import where there is one', () => {
-  assert.ok(importsOf('runner/cli/run.ts').includes('runner/errors.ts'));
+  assert.ok(importsOf('runner/cli/commands/run.ts').includes('base/errors.ts'));
 });
 
 test('a comment names only files that exist', () => {
@@ -112,7 +144,7 @@ test('a comment names only files that exist', () => {
     const named = comments
       .join('\n')
       .matchAll(
-        /(?<![\w./-])(?:runner|components|lab|software|e2e|pages|styles)\/[\w./-]+\.(?:ts|astro|css|sh)\b/g,
+        /(?<![\w./-])(?:base|runner|components|lab|software|e2e|pages|styles)\/[\w./-]+\.(?:ts|astro|css|sh)\b/g,
       );
     for (const [path] of named) if (!existsSync(join(ROOT, path))) wrong.push(`${file} names ${path}`);
   }
@@ -122,7 +154,7 @@ test('a comment names only files that exist', () => {
 for (const folder of ['runner', 'e2e']) {
   test(`the map in ${folder}/README.md names every folder, and only what exists`, () => {
     const map = readFileSync(join(ROOT, folder, 'README.md'), 'utf8');
-    const named = [...map.matchAll(/`((?:runner|components|lab|software|e2e|content)\/[\w./-]*)`/g)].map(
+    const named = [...map.matchAll(/`((?:base|runner|components|lab|software|e2e|content)\/[\w./-]*)`/g)].map(
       match => match[1]!,
     );
     for (const path of named)

@@ -48,6 +48,17 @@ export interface StatePaths {
   /** `$KFS_MIRROR`'s folder. */
   mirror: string;
   lab: string;
+  /** The machines' configs, `<machine>.ign`, and the stick. */
+  os: string;
+  /** Who may be installed over the network, and how far each machine has come. */
+  install: string;
+}
+
+/** A book, and the state directory of a cluster that is built with it. */
+export interface Workspace {
+  /** Directory that holds `content/`, or the docs directory itself. */
+  book: string;
+  paths: StatePaths;
 }
 
 /** Pure: paths only, nothing is made. */
@@ -70,5 +81,7 @@ export function statePaths(dir: string): StatePaths {
     server: at('server.json'),
     mirror: at('mirror'),
     lab: at('lab'),
+    os: at('os'),
+    install: at('os', 'install'),
   };
 }

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { KfsError } from '../runner/errors.ts';
+import type { KfsError } from '../base/errors.ts';
 import { buildComponent } from './build.ts';
 import { buildAll } from './build-all.ts';
 import { buildFolder } from './inputs.ts';

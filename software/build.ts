@@ -2,7 +2,7 @@
 import { createWriteStream } from 'node:fs';
 import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { KfsError } from '../runner/errors.ts';
+import { KfsError } from '../base/errors.ts';
 import type { Builder } from './builder/builder.ts';
 import { cached, type Report } from './builder/cache.ts';
 import { type Component, filesOf } from './component.ts';

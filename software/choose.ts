@@ -1,5 +1,5 @@
 /** Which components a command is about. */
-import { KfsError } from '../runner/errors.ts';
+import { KfsError } from '../base/errors.ts';
 import type { Component } from './component.ts';
 
 /** Those named; nothing is all but the optional ones. Throws `usage` for a name that no component has. */

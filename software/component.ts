@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { KfsError } from '../runner/errors.ts';
+import { KfsError } from '../base/errors.ts';
 
 /** Built from a Go module that go.mod and go.sum beside it pin. */
 const go = z.strictObject({

@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import type { KfsError } from '../runner/errors.ts';
+import type { KfsError } from '../base/errors.ts';
 import { buildComponent } from './build.ts';
 import { ensureBuilder } from './builder/builder.ts';
 import { type Component, loadComponents } from './component.ts';

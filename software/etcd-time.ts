@@ -2,7 +2,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { KfsError } from '../runner/errors.ts';
+import { KfsError } from '../base/errors.ts';
 import { buildComponent } from './build.ts';
 import { ensureBuilder } from './builder/builder.ts';
 import { loadComponents } from './component.ts';

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseFaults } from './faults.ts';
-import { faultsInWords } from './news-cli.ts';
+import { faultsInWords, parseFaults } from './faults.ts';
 
 /** As govulncheck 1.11.0 printed it of kubectl, without the fields that nobody reads here. */
 const PRINTED = `{

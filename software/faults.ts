@@ -129,3 +129,20 @@ function byFault(programs: { program: string; faults: Fault[] }[]): Suspect['fau
     }
   return [...all.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
 }
+
+/** Pure. The licence of the data asks that its source is named. */
+export function faultsInWords({ data, components }: Faults): string {
+  const bad = components.filter(({ faults }) => faults.length > 0);
+  const clean = components.filter(({ faults }) => faults.length === 0).map(({ name }) => name);
+  const lines = bad.flatMap(({ name, version, faults }) => [
+    `${name} ${version} has code with ${faults.length} known ${faults.length === 1 ? 'fault' : 'faults'}:`,
+    ...faults.map(
+      ({ id, module, version, mended, summary }) =>
+        `  ${id}  ${module} ${version}, ${mended ? `fixed in ${mended}` : 'not fixed yet'}\n    ${summary}`,
+    ),
+  ]);
+  if (clean.length > 0) lines.push(`no known faults: ${clean.join(', ')}`);
+  if (bad.length > 0) lines.push('for details of a fault, add its name to https://pkg.go.dev/vuln/');
+  lines.push(`(data: Go vulnerability database, go.dev/security/vuln, of ${data}; licence CC BY 4.0)`);
+  return `${lines.join('\n')}\n`;
+}

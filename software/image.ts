@@ -8,7 +8,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { KfsError } from '../runner/errors.ts';
+import { KfsError } from '../base/errors.ts';
 import { run } from './builder/process.ts';
 import type { Image } from './image-list.ts';
 import { filesBelow } from './place.ts';

@@ -1,7 +1,7 @@
 /** Begins to listen, or says why it cannot and what to do; ends without waiting for whoever is connected. */
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { KfsError } from '../runner/errors.ts';
+import { KfsError } from '../base/errors.ts';
 
 const NEXT: Record<string, string> = {
   EADDRINUSE: 'end the program that uses this port, or choose another port with --port',

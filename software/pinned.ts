@@ -4,7 +4,7 @@
  */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { KfsError } from '../runner/errors.ts';
+import { KfsError } from '../base/errors.ts';
 import type { Component } from './component.ts';
 import { ARCH } from './inputs.ts';
 import { formatSums, readSums, type Sums } from './sums.ts';

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
 import sirv from 'sirv';
-import { KfsError } from '../runner/errors.ts';
+import { KfsError } from '../base/errors.ts';
 import { listen } from './listen.ts';
 
 export interface MirrorServer {

@@ -1,6 +1,6 @@
 /** Whether a finished build is what was built, and what is pinned: it may have been changed together with its list. */
 import { join } from 'node:path';
-import { KfsError } from '../runner/errors.ts';
+import { KfsError } from '../base/errors.ts';
 import type { Component } from './component.ts';
 import { buildFolder } from './inputs.ts';
 import { awaitsPins, inMirror, unlikePinned } from './pinned.ts';

@@ -1,5 +1,5 @@
 /** One run again, as it was: what came of it, its transcript in a terminal with its timing, and both to take away. */
-import { duration } from '../../runner/duration.ts';
+import { duration } from '../../base/duration.ts';
 import type { RunInfo } from '../../runner/protocol/messages.ts';
 import { announce } from './announce.ts';
 import { h, setText, show } from './dom.ts';

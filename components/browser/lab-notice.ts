@@ -1,5 +1,5 @@
 /** The lab is made ready behind the book: how far it is, on every page, and what to do where it cannot be. */
-import { duration } from '../../runner/duration.ts';
+import { duration } from '../../base/duration.ts';
 import type { LabPreparation } from '../../runner/protocol/messages.ts';
 import { announce } from './announce.ts';
 import { h } from './dom.ts';

@@ -1,5 +1,5 @@
 /** One machine's line under a step: state, reason, and the buttons that make sense now. Buttons stay, and hide. */
-import { duration } from '../../runner/duration.ts';
+import { duration } from '../../base/duration.ts';
 import type { Cell } from '../../runner/protocol/messages.ts';
 import { h, setText, show } from './dom.ts';
 import { icon, STATUS_WORDS } from './icons.ts';

@@ -4,9 +4,9 @@
  */
 import { writeFile } from 'node:fs/promises';
 import type { AstroIntegration } from 'astro';
+import { formatError } from '../../base/errors.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
-import { formatError } from '../../runner/errors.ts';
 
 export { baseLinks } from './base-links.ts';
 export { stepsPlugin } from './steps-plugin.ts';

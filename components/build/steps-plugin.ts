@@ -5,10 +5,10 @@
  */
 import { fileURLToPath } from 'node:url';
 import { defineMdastPlugin, type MdastPluginEntry } from 'satteri';
+import { formatError } from '../../base/errors.ts';
 import { compileChapter } from '../../runner/book/chapter.ts';
 import { BookError } from '../../runner/book/finding.ts';
 import type { Step } from '../../runner/book/manifest.ts';
-import { formatError } from '../../runner/errors.ts';
 import { readRecord } from './record.ts';
 import { stepElement } from './step-element.ts';
 

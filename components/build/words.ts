@@ -1,8 +1,9 @@
 /** A step's line on the page, in words: where it runs and what to know before pressing Run. */
+
+import { duration } from '../../base/duration.ts';
 import { DEFAULT_TIMEOUT_MS } from '../../runner/book/attributes.ts';
 import { againForNewMachines } from '../../runner/book/growth.ts';
 import type { Step } from '../../runner/book/manifest.ts';
-import { duration } from '../../runner/duration.ts';
 
 const MACHINES: Record<string, string> = {
   first: 'the first machine',

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { describe, it } from 'node:test';
-import { recordSchema } from '../../runner/cli/record-file.ts';
+import { recordSchema } from '../../runner/publish/record-file.ts';
 import { pieces } from '../site/pieces.ts';
 import { fill } from './recorded.ts';
 import type { Sequence } from './sequence.ts';

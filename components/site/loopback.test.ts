@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readBook } from '../../runner/book/compile.ts';
-import { CHECKOUT } from '../../runner/cli/context.ts';
+import { CHECKOUT } from '../../runner/state.ts';
 import { loopbackPorts } from './loopback.ts';
 
 const picture = (processes: string): string =>

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readBook } from '../../runner/book/compile.ts';
 import { bookFolder, step } from '../../runner/book/testing/books.ts';
-import { CHECKOUT } from '../../runner/cli/context.ts';
+import { CHECKOUT } from '../../runner/state.ts';
 import { movedAnchors, readReleased } from './moved.ts';
 
 const page = (title: string, text: string): string => `---\ntitle: ${title}\n---\n\n${text}\n`;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileBook } from '../../runner/book/compile.ts';
-import { CHECKOUT } from '../../runner/cli/context.ts';
+import { CHECKOUT } from '../../runner/state.ts';
 import { openedPorts, readRule } from './opened-ports.ts';
 
 test('a rule says which ports it opens, to whom, and whose they are', () => {

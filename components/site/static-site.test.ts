@@ -9,10 +9,10 @@ import { after, before, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import AxeBuilder from '@axe-core/playwright';
 import { type Browser, chromium, type Page } from '@playwright/test';
+import { PassedPages } from '../../e2e/harness/passed/pages.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import { buildSite } from '../../runner/cli/build-site.ts';
-import { CHECKOUT } from '../../runner/cli/context.ts';
-import { PassedPages } from '../../runner/cli/test/passed/pages.ts';
+import { buildSite } from '../../runner/publish/build-site.ts';
+import { CHECKOUT } from '../../runner/state.ts';
 
 const BASE = '/book/';
 const CHROMIUM = process.env.CHROMIUM ?? '/usr/bin/chromium';

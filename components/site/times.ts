@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Manifest } from '../../runner/book/manifest.ts';
-import { type RunRecord, recordSchema } from '../../runner/cli/record-file.ts';
+import { type RunRecord, recordSchema } from '../../runner/publish/record-file.ts';
 import { placeOf, type StepPlace } from './written-files.ts';
 
 export interface ChapterTime {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileBook } from '../../runner/book/compile.ts';
 import { bookFolder, step } from '../../runner/book/testing/books.ts';
-import { CHECKOUT } from '../../runner/cli/context.ts';
+import { CHECKOUT } from '../../runner/state.ts';
 import { writtenFiles } from './written-files.ts';
 
 const write = (rights: string, path: string): string => `${rights} /dev/stdin ${path} <<EOF\nx\nEOF`;

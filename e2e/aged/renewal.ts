@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inDays } from '../../lab/network/time.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import { carriersOf } from '../../runner/cli/carriers.ts';
+import { stepsThatDeliver } from '../../runner/cluster/renew.ts';
 import { type Change, init } from '../../runner/pki/init.ts';
 import { inventory } from '../../runner/pki/inventory.ts';
 import { loadPlan } from '../../runner/plan/load.ts';
@@ -22,7 +22,7 @@ const YEAR_DAYS = 365;
 export async function renew(lab: BookLab, chapters: string[]): Promise<string[]> {
   const { steps } = await compileBook(CHECKOUT);
   const done = steps.filter(({ chapter }) => chapters.includes(chapter));
-  const aged = carriersOf({ steps: done }, age(lab)).map(({ id }) => id);
+  const aged = stepsThatDeliver({ steps: done }, age(lab)).map(({ id }) => id);
   const installed = await lab.run('--force', ...aged);
   if (installed.status !== 0) return [`the old certificates cannot be installed:\n${installed.output}`];
   const before = await soon(lab, YEAR_DAYS - AGE_DAYS - 1);

@@ -1,9 +1,9 @@
 /** Slow: what months do to a cluster that was built by the book. */
 import { compileBook } from '../../runner/book/compile.ts';
-import type { Counts, Suite, SuiteContext } from '../../runner/cli/test/suite.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { type BookLab, inBookLab } from '../book/book-lab.ts';
 import { holds } from '../book/trial.ts';
+import type { Counts, Suite, SuiteContext } from '../harness/suite.ts';
 import { startAfterMonth } from './month.ts';
 import { renew } from './renewal.ts';
 

@@ -3,7 +3,7 @@ import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { buildSite } from '../../runner/cli/build-site.ts';
+import { buildSite } from '../../runner/publish/build-site.ts';
 import { print, printLoad, timed } from './support/figures.ts';
 import { chapterText } from './support/long-book.ts';
 

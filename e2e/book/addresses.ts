@@ -2,9 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Lab } from '../../lab/lab.ts';
-import type { Counts } from '../../runner/cli/test/suite.ts';
 import { loadPlan } from '../../runner/plan/load.ts';
 import { statePaths } from '../../runner/state.ts';
+import type { Counts } from '../harness/suite.ts';
 import { asRoot, powerOn } from './as-root.ts';
 import { oneTest, runBook, succeeds, sumOf } from './book-run.ts';
 import { holds } from './trial.ts';

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Lab } from '../../lab/lab.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import { stateWithDisks } from '../../runner/cli/lab-state.ts';
-import type { Counts, Suite, SuiteContext } from '../../runner/cli/test/suite.ts';
+import { stateWithDisks } from '../../runner/lab/state.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import type { Counts, Suite, SuiteContext } from '../harness/suite.ts';
 import { asRoot, powerOn } from './as-root.ts';
 import { tellKept } from './fresh-lab.ts';
 

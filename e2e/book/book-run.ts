@@ -1,8 +1,8 @@
 /** Runs `kfs run` as a reader would type it and counts the steps from its JUnit report. */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { CHECKOUT } from '../../runner/cli/context.ts';
-import { type Counts, runCommand } from '../../runner/cli/test/suite.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+import { type Counts, runCommand } from '../harness/suite.ts';
 
 const KFS = join(CHECKOUT, 'kfs');
 

@@ -1,14 +1,24 @@
 /** The CIS benchmark on the cluster that the book has made: each control on each of its machines is a test. */
-
-import { showBenchmark } from '../../runner/cli/cis.ts';
-import { CHECKOUT } from '../../runner/cli/context.ts';
-import type { Counts } from '../../runner/cli/test/suite.ts';
-import { statePaths } from '../../runner/state.ts';
+import { choose, readBenchmark } from '../../runner/cis/controls.ts';
+import { type Shown, showControls } from '../../runner/cis/run.ts';
+import { loadPlan } from '../../runner/plan/load.ts';
+import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import type { Counts } from '../harness/suite.ts';
 
 export async function countControls(state: string): Promise<Counts> {
-  process.stdout.write('\n$ kfs cis\n');
-  const context = { book: CHECKOUT, paths: statePaths(state), json: false };
-  const shown = await showBenchmark(context, [], false);
+  process.stdout.write('\nthe CIS benchmark\n');
+  const paths = statePaths(state);
+  const benchmark = readBenchmark(CHECKOUT)!;
+  const shown = await showControls(
+    { plan: loadPlan(paths.plan), paths },
+    benchmark,
+    choose(benchmark, []),
+    print,
+  );
   const failed = shown.filter(({ holds }) => !holds).length;
   return { passed: shown.length - failed, failed, skipped: 0 };
+}
+
+function print({ control, host, holds, output }: Shown): void {
+  process.stdout.write(`${holds ? '✔' : '✘'} ${control.id} ${host}\n${holds ? '' : `${output}\n`}`);
 }

@@ -1,5 +1,5 @@
 /** A cluster of one machine, as the book makes it, for suites that go on from there. */
-import type { Counts, Suite, SuiteContext } from '../../runner/cli/test/suite.ts';
+import type { Counts, Suite, SuiteContext } from '../harness/suite.ts';
 import { inLab } from './book-lab.ts';
 import { inTurn, runBook } from './book-run.ts';
 import { inFreshLab } from './fresh-lab.ts';

@@ -1,7 +1,7 @@
 /** What a suite measures around the book's steps. `kfs record accept` takes the file, and pages show a figure by its name. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describeHost, type RunRecord, recordSchema } from '../../runner/cli/record-file.ts';
+import { describeHost, type RunRecord, recordSchema } from '../../runner/publish/record-file.ts';
 
 export type Tell = (text: string) => void;
 

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Counts, SuiteContext } from '../../runner/cli/test/suite.ts';
+import type { Counts, SuiteContext } from '../harness/suite.ts';
 import { kfs, succeeds } from './book-run.ts';
 
 /** Does `work` when the lab is up, its machines off; `up` is what bringing it up has counted. A lab that fails is counted alone. */

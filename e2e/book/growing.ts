@@ -2,10 +2,10 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import type { Counts } from '../../runner/cli/test/suite.ts';
 import type { JournalEvent } from '../../runner/events.ts';
 import { readJournal } from '../../runner/journal/read-journal.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import type { Counts } from '../harness/suite.ts';
 import type { Write } from './api-writer.ts';
 import { oneTest, sumOf } from './book-run.ts';
 import type { Tell } from './figures.ts';

@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Suite } from '../../runner/cli/test/suite.ts';
+import type { Suite } from '../harness/suite.ts';
 import { runBook, sumOf } from './book-run.ts';
 
 const TO_THE_PLAN = ['before', 'one-machine/prerequisites'];

@@ -3,7 +3,7 @@
  * fifth while it's off, and the first machine too. Then nothing is left to do. At last, a blank machine replaces the
  * first, and every check passes.
  */
-import type { Suite } from '../../runner/cli/test/suite.ts';
+import type { Suite } from '../harness/suite.ts';
 import { joinWhileAway } from './away.ts';
 import { runBook, succeeds } from './book-run.ts';
 import { onCluster } from './cluster.ts';

@@ -7,8 +7,8 @@
 import { join } from 'node:path';
 import { compileBook } from '../../runner/book/compile.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
-import type { Counts, Suite, SuiteContext } from '../../runner/cli/test/suite.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import type { Counts, Suite, SuiteContext } from '../harness/suite.ts';
 import { searchSecrets, watchMachine } from '../secrets/after-run.ts';
 import { inLab } from './book-lab.ts';
 import { firstRun, runBook, succeeds, sumOf } from './book-run.ts';

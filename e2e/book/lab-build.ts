@@ -1,6 +1,6 @@
 /** What labs share is built before the tests that have a limit: on a cold cache it takes longer than a test may. */
 
-import type { Suite } from '../../runner/cli/test/suite.ts';
+import type { Suite } from '../harness/suite.ts';
 import { inLab } from './book-lab.ts';
 import { succeeds, sumOf } from './book-run.ts';
 import { inFreshLab } from './fresh-lab.ts';

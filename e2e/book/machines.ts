@@ -3,7 +3,7 @@
  * the beginning. In the end, nothing is left to do.
  */
 import { join } from 'node:path';
-import type { Counts, Suite } from '../../runner/cli/test/suite.ts';
+import type { Counts, Suite } from '../harness/suite.ts';
 import { assignAddresses } from './addresses.ts';
 import { inLab } from './book-lab.ts';
 import { inTurn, oneTest, runBook, succeeds } from './book-run.ts';

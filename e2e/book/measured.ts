@@ -1,6 +1,6 @@
 /** What the book has measured in a run, from the record of that run: a suite prints it. */
 import { existsSync, readFileSync } from 'node:fs';
-import { recordSchema } from '../../runner/cli/record-file.ts';
+import { recordSchema } from '../../runner/publish/record-file.ts';
 
 /** The address moves within seconds. If a pause is longer than this, it has stayed with a server that didn't work. */
 const API_PAUSE_LIMIT_S = 30;

@@ -6,10 +6,10 @@ import type { Readable } from 'node:stream';
 import { processorsIn } from '../../lab/machine/balance.ts';
 import { end } from '../../lab/testing/installation.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import type { Counts } from '../../runner/cli/test/suite.ts';
 import { loadPlan } from '../../runner/plan/load.ts';
 import { readCells } from '../../runner/run/read-cells.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import type { Counts } from '../harness/suite.ts';
 import { inTurn, oneTest, succeeds, sumOf } from './book-run.ts';
 import { print, type Tell } from './figures.ts';
 

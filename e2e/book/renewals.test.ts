@@ -9,12 +9,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
+import { ensurePackages } from '../../base/host-packages.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import { ensurePackages } from '../../runner/host-packages.ts';
+import { DNSMASQ } from '../../runner/install/pxe/dnsmasq.ts';
+import { dhcpConfig } from '../../runner/install/pxe/proxy.ts';
+import { noWire, onWire } from '../../runner/install/pxe/testing/wire.ts';
 import { CHECKOUT } from '../../runner/state.ts';
-import { DNSMASQ } from '../../software/os-image/pxe/dnsmasq.ts';
-import { dhcpConfig } from '../../software/os-image/pxe/proxy.ts';
-import { noWire, onWire } from '../../software/os-image/pxe/testing/wire.ts';
 
 const API = '10.77.0.10';
 const ARMED = '52:54:00:77:00:14';
@@ -55,7 +55,7 @@ test('every device can renew its address at the address that moves, and an armed
     for device in ${DEVICES.join(' ')}; do there ip address add $device/24 dev card; done
     there "$0" "$1/renew.ts" ${API} ${DEVICES.join(' ')}
     there "$0" "$1/firmware.ts" 20000 ${ARMED}/7`;
-  const clients = join(CHECKOUT, 'software/os-image/pxe/testing');
+  const clients = join(CHECKOUT, 'runner/install/pxe/testing');
   const { stdout } = await promisify(execFile)(...onWire('bash', '-euc', script, process.execPath, clients), {
     cwd,
     env: { ...process.env, ...PLAN, PATH: `${process.env.PATH}:/usr/sbin` },

@@ -2,8 +2,8 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import type { Counts } from '../../runner/cli/test/suite.ts';
 import { statePaths } from '../../runner/state.ts';
+import type { Counts } from '../harness/suite.ts';
 import { inTurn, succeeds, sumOf } from './book-run.ts';
 import type { Tell } from './figures.ts';
 import { joinWithRunner } from './power-on.ts';

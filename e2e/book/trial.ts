@@ -1,5 +1,5 @@
 /** A trial of a slow suite: whether it finds anything wrong, printed as Node's own tests are. */
-import { duration } from '../../runner/duration.ts';
+import { duration } from '../../base/duration.ts';
 
 /** `trial` resolves with what is wrong. One that was interrupted is not printed, and its answer means nothing. */
 export async function holds(

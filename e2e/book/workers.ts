@@ -2,7 +2,7 @@
  * Slow: machines that only store data and run pods join a cluster of one. That leaves them most of the host's processors,
  * so these suites give the times in the chapter Zero touch.
  */
-import type { Suite } from '../../runner/cli/test/suite.ts';
+import type { Suite } from '../harness/suite.ts';
 import { runBook, succeeds } from './book-run.ts';
 import { onCluster } from './cluster.ts';
 import { figure } from './figures.ts';

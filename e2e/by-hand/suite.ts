@@ -1,11 +1,11 @@
 /** Slow: the book from empty disks to the last drill, with each text pasted into a terminal. No step meets the runner. */
 import { compileBook } from '../../runner/book/compile.ts';
-import type { Counts, Suite } from '../../runner/cli/test/suite.ts';
 import { loadPlan } from '../../runner/plan/load.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import { inTurn, oneTest } from '../book/book-run.ts';
 import { holds } from '../book/trial.ts';
+import type { Counts, Suite } from '../harness/suite.ts';
 import { commands } from './page.ts';
 import { Reader } from './reader.ts';
 import { type Turn, turnsAfterAdding, turnsOf } from './turns.ts';

@@ -4,12 +4,12 @@
  */
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { duration } from '../../base/duration.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
-import { CHECKOUT } from '../../runner/cli/context.ts';
-import { type Counts, nothingMatches, type Suite, type SuiteContext } from '../../runner/cli/test/suite.ts';
-import { duration } from '../../runner/duration.ts';
+import { CHECKOUT } from '../../runner/state.ts';
 import { type BookLab, inBookLab } from '../book/book-lab.ts';
+import { type Counts, nothingMatches, type Suite, type SuiteContext } from '../harness/suite.ts';
 import { disturb } from './disturb.ts';
 import { difference, fingerprint } from './fingerprint.ts';
 import { chooseDisturbances, type Disturbance, randomFrom } from './places.ts';

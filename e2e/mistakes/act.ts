@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { compileBook } from '../../runner/book/compile.ts';
-import { CHECKOUT } from '../../runner/cli/context.ts';
+import { CHECKOUT } from '../../runner/state.ts';
 import type { BookLab } from '../book/book-lab.ts';
 import type { Deed } from './deeds.ts';
 

@@ -1,8 +1,9 @@
 /** Slow: mistakes that readers make, each brought about on a lab machine; the chapter's own table must lead out of it. */
-import { type Counts, nothingMatches, type Suite } from '../../runner/cli/test/suite.ts';
-import { duration } from '../../runner/duration.ts';
+
+import { duration } from '../../base/duration.ts';
 import { type BookLab, type Ended, inBookLab } from '../book/book-lab.ts';
 import { holds } from '../book/trial.ts';
+import { type Counts, nothingMatches, type Suite } from '../harness/suite.ts';
 import { MISTAKES } from './all.ts';
 import { type Mistake, tryMistake } from './mistake.ts';
 

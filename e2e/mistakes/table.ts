@@ -1,6 +1,6 @@
 /** The tables "What can go wrong" of a chapter's pages, as a reader uses them: by what is seen. */
 import { readBook } from '../../runner/book/compile.ts';
-import { CHECKOUT } from '../../runner/cli/context.ts';
+import { CHECKOUT } from '../../runner/state.ts';
 
 /** What the row says to do whose first column has these words as code, if it says something. */
 export async function todoOf(chapter: string, words: string, book = CHECKOUT): Promise<string | undefined> {

@@ -2,9 +2,9 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Counts } from '../../runner/cli/test/suite.ts';
 import type { StatePaths } from '../../runner/state.ts';
 import { asRoot } from '../book/as-root.ts';
+import type { Counts } from '../harness/suite.ts';
 import { type ArgvWatch, watchArguments } from './argv-watch.ts';
 import { secretsOfCluster } from './cluster.ts';
 import type { Secret } from './needles.ts';

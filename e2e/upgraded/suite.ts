@@ -5,12 +5,12 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { duration } from '../../base/duration.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import type { Counts, Suite, SuiteContext } from '../../runner/cli/test/suite.ts';
-import { duration } from '../../runner/duration.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { type BookLab, type Ended, inBookLab } from '../book/book-lab.ts';
 import { holds } from '../book/trial.ts';
+import type { Counts, Suite, SuiteContext } from '../harness/suite.ts';
 import { cacheIsFreed } from './cache.ts';
 import { DISK, EDITION, isHere, writeBook } from './edition.ts';
 import { differences, lookAt, putIn, storeImage } from './mine.ts';

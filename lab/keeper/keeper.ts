@@ -17,8 +17,8 @@ import {
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { KfsError } from '../../runner/errors.ts';
-import { findProgram } from '../../runner/host-packages.ts';
+import { KfsError } from '../../base/errors.ts';
+import { findProgram } from '../../base/host-packages.ts';
 import { serveMirror } from '../../software/serve.ts';
 import { Balance } from '../machine/balance.ts';
 import { bridgeBatch, dnsmasqConfig, natRules, tapBatch } from '../network/router.ts';

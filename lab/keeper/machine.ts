@@ -1,8 +1,8 @@
 /** One machine of a running lab: its power, its process, its console. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { KfsError } from '../../runner/errors.ts';
-import { findProgram } from '../../runner/host-packages.ts';
+import { KfsError } from '../../base/errors.ts';
+import { findProgram } from '../../base/host-packages.ts';
 import { type Boot, decideBoot } from '../machine/boot.ts';
 import { onOneProcessor } from '../machine/processor.ts';
 import { qemuArgv, qemuPowerButton } from '../machine/qemu.ts';

@@ -1,6 +1,6 @@
 /** What is said on the keeper's socket: one request a connection, one answer, each a line of JSON. */
 import { createConnection } from 'node:net';
-import { type ErrorCode, KfsError } from '../../runner/errors.ts';
+import { type ErrorCode, KfsError } from '../../base/errors.ts';
 import type { Emulator } from '../machine/qemu.ts';
 import type { UmlKernel } from '../machine/uml.ts';
 import type { Uplink } from '../network/uplink.ts';

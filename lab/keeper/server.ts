@@ -1,6 +1,6 @@
 /** The keeper's end of its socket: one request a connection, each a line of JSON, and every one is answered. */
 import { createServer, type Server, type Socket } from 'node:net';
-import { KfsError } from '../../runner/errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { Answer, Request } from './protocol.ts';
 
 /** Not listening yet. What `answer` throws is told to whoever asked; it never ends the process. */

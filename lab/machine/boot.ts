@@ -4,7 +4,7 @@
  */
 import { open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { KfsError } from '../../runner/errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { LabMachine, LabNetwork } from '../spec.ts';
 import { loaderEntry } from './loader.ts';
 import { startFromNetwork } from './network-start.ts';

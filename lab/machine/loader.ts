@@ -7,7 +7,7 @@ import { execFile } from 'node:child_process';
 import { mkdir, open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { KfsError } from '../../runner/errors.ts';
+import { KfsError } from '../../base/errors.ts';
 
 const run = promisify(execFile);
 const ESP = 'c12a7328-f81f-11d2-ba4b-00a0c93ec93b';

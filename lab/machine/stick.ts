@@ -1,6 +1,6 @@
 /** A USB stick: an image file, or a stick of this host. It is there when it is plugged in, and may be gone later. */
 import { stat } from 'node:fs/promises';
-import { type ErrorCode, KfsError } from '../../runner/errors.ts';
+import { type ErrorCode, KfsError } from '../../base/errors.ts';
 
 /** Throws when there is no stick for the machine in this place. */
 export async function refuseNoStick(machine: string, file: string, code: ErrorCode): Promise<void> {

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { statfsSync } from 'node:fs';
 import { join } from 'node:path';
-import { findProgram } from '../../runner/host-packages.ts';
+import { findProgram } from '../../base/host-packages.ts';
 import { inDays } from '../network/time.ts';
 import type { Quirks } from '../quirks.ts';
 import type { Boot } from './boot.ts';

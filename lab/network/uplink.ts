@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { findProgram } from '../../runner/host-packages.ts';
+import { findProgram } from '../../base/host-packages.ts';
 import type { LabPaths } from '../paths.ts';
 
 export interface Uplink {

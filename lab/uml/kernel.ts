@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { KfsError } from '../../runner/errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { type Builder, ensureBuilder } from '../../software/builder/builder.ts';
 import { cached, cacheFolder, digestOf, type Report } from '../../software/builder/cache.ts';
 import type { UmlKernel } from '../machine/uml.ts';

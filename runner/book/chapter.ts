@@ -1,6 +1,6 @@
 /** The source of a chapter's page to its steps. Pure: no file is read, nothing is thrown for what an author can write. */
 import { createHash } from 'node:crypto';
-import { parseDuration } from '../duration.ts';
+import { parseDuration } from '../../base/duration.ts';
 import { DEFAULT_SETTLE_MS, DEFAULT_TIMEOUT_MS, type ReadFence, readFence } from './attributes.ts';
 import { readFiles } from './files.ts';
 import type { Finding } from './finding.ts';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { type CompiledChapter, compileChapter } from './chapter.ts';
 import { BookError, type Finding } from './finding.ts';
 import type { Chapter, Manifest, Page } from './manifest.ts';

@@ -1,5 +1,5 @@
 /** What is wrong with a book: one finding a problem, collected rather than thrown, so that a reader mends all in one go. */
-import { formatPlace, KfsError, type Place } from '../errors.ts';
+import { formatPlace, KfsError, type Place } from '../../base/errors.ts';
 
 export interface Finding {
   place: Place;

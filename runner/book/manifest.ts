@@ -2,7 +2,7 @@
  * The manifest: the book as data. Compiled from MDX by `compile.ts`; the site, the server and the command
  * line all read this and nothing else. Pure types, no Node, so that the browser's protocol can name them.
  */
-import type { Place } from '../errors.ts';
+import type { Place } from '../../base/errors.ts';
 
 export type StepKind = 'step' | 'event' | 'show' | 'gate';
 

@@ -2,7 +2,7 @@
  * What must be proven before a step: the states and gates above it in its chapter, and what its `needs` name.
  * Of alternatives (`either="group"`) one is enough. Pure; which machines a place stands for is the caller's matter.
  */
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { Manifest, Step } from './manifest.ts';
 
 export interface Need {

@@ -5,7 +5,7 @@
 
 import { type MdastNode, mdxToMdast } from 'satteri';
 import { parseDocument } from 'yaml';
-import type { Place } from '../errors.ts';
+import type { Place } from '../../base/errors.ts';
 import type { Finding } from './finding.ts';
 import { Slugger } from './slug.ts';
 

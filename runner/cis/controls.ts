@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { ROLES } from '../plan/plan.ts';
 
 const words = z.string().trim().min(1);

@@ -1,5 +1,5 @@
 /** Runs the commands of controls against the plan's machines: everything of one host in turn, the hosts side by side. */
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { Captured } from '../machine/machine.ts';
 import { machineNamed } from '../machine/named.ts';
 import { environmentFor } from '../plan/environment.ts';

@@ -1,6 +1,6 @@
 /** The command line before it is parsed: which words are another program's, and what `~` means in ours. */
 import { existsSync } from 'node:fs';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { fromHome } from '../home.ts';
 
 /** Options before the command that have their value in a word of its own. */

@@ -4,14 +4,9 @@ import { join, resolve } from 'node:path';
 import { styleText } from 'node:util';
 import type { Command } from 'commander';
 import { fromHome } from '../home.ts';
-import { BOOK_FOLDER, CHECKOUT, DEFAULT_STATE, INSTALLED, type StatePaths, statePaths } from '../state.ts';
+import { CHECKOUT, DEFAULT_STATE, statePaths, type Workspace } from '../state.ts';
 
-export { BOOK_FOLDER, CHECKOUT, INSTALLED };
-
-export interface Globals {
-  /** Folder that holds `content/`, or the docs folder itself. */
-  book: string;
-  paths: StatePaths;
+export interface Globals extends Workspace {
   json: boolean;
 }
 
@@ -28,6 +23,12 @@ export function docsFolder(book: string): string {
   const inside = join(book, 'content', 'docs');
   return existsSync(inside) ? inside : book;
 }
+
+/** Prints lines for a person, and nothing with `--json`. */
+export const teller =
+  ({ json }: Pick<Globals, 'json'>) =>
+  (line: string): void =>
+    void (json || process.stdout.write(`${line}\n`));
 
 type Style = Parameters<typeof styleText>[0];
 

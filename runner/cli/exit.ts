@@ -1,5 +1,5 @@
 /** Exit codes of `kfs`; documented in `kfs --help` and in the book. */
-import { type ErrorCode, KfsError } from '../errors.ts';
+import { type ErrorCode, KfsError } from '../../base/errors.ts';
 
 export const EXIT = {
   ok: 0,

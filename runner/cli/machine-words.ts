@@ -3,9 +3,10 @@
  * option, so that in `--destroy n1 note` a step arrives among the machines; were it left there, nothing would be
  * named, which means the whole book.
  */
+
+import { KfsError } from '../../base/errors.ts';
 import type { Manifest } from '../book/manifest.ts';
 import { namesIn } from '../book/named.ts';
-import { KfsError } from '../errors.ts';
 import type { Plan } from '../plan/plan.ts';
 
 interface Known {

@@ -2,35 +2,35 @@
 import { enableCompileCache } from 'node:module';
 import { join } from 'node:path';
 import { Command, CommanderError } from 'commander';
-import { formatError, KfsError } from '../errors.ts';
+import { formatError, KfsError } from '../../base/errors.ts';
 import { DEFAULT_STATE } from '../state.ts';
 import { ownWords, prepare, VALUED } from './argv.ts';
-import { closedPipe } from './closed-pipe.ts';
 import { EXIT, exitCodeOf } from './exit.ts';
+import { closedPipe } from './terminal/closed-pipe.ts';
 
 /** By their names; each is loaded when it is asked for. */
 export const COMMANDS: Record<string, () => Promise<{ register(program: Command): void }>> = {
-  start: () => import('./start.ts'),
-  run: () => import('./run.ts'),
-  stop: () => import('./stop.ts'),
-  status: () => import('./status.ts'),
-  check: () => import('./check.ts'),
-  accept: () => import('./accept.ts'),
-  cis: () => import('./cis.ts'),
-  plan: () => import('./plan.ts'),
-  pki: () => import('./pki.ts'),
-  lint: () => import('./lint.ts'),
-  export: () => import('./export.ts'),
-  build: () => import('./build.ts'),
-  record: () => import('./record.ts'),
-  software: () => import('./software.ts'),
-  image: () => import('./image.ts'),
-  install: () => import('./install.ts'),
-  lab: () => import('./lab.ts'),
-  program: () => import('./program.ts'),
-  test: () => import('./test.ts'),
-  bench: () => import('./bench.ts'),
-  complete: () => import('./complete.ts'),
+  start: () => import('./commands/start.ts'),
+  run: () => import('./commands/run.ts'),
+  stop: () => import('./commands/stop.ts'),
+  status: () => import('./commands/status.ts'),
+  check: () => import('./commands/check.ts'),
+  accept: () => import('./commands/accept.ts'),
+  cis: () => import('./commands/cis.ts'),
+  plan: () => import('./commands/plan.ts'),
+  pki: () => import('./commands/pki.ts'),
+  lint: () => import('./commands/lint.ts'),
+  export: () => import('./commands/export.ts'),
+  build: () => import('./commands/build.ts'),
+  record: () => import('./commands/record.ts'),
+  software: () => import('./commands/software.ts'),
+  image: () => import('./commands/image.ts'),
+  install: () => import('./commands/install.ts'),
+  lab: () => import('./commands/lab.ts'),
+  program: () => import('./commands/program.ts'),
+  test: () => import('./commands/test.ts'),
+  bench: () => import('./commands/bench.ts'),
+  complete: () => import('./commands/complete.ts'),
 };
 /** Commands that come with another one. */
 const BESIDE: Record<string, string> = { mirror: 'software' };

@@ -8,7 +8,7 @@ import { type TestContext, test } from 'node:test';
 import pty from 'node-pty';
 import { bookFolder, fence } from '../book/testing/books.ts';
 import { eventually } from '../machine/testing/sshd.ts';
-import { CHECKOUT } from './context.ts';
+import { CHECKOUT } from '../state.ts';
 
 const KFS = join(CHECKOUT, 'kfs');
 

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { type TestContext, test } from 'node:test';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { JournalEvent } from '../events.ts';
 import { type StatePaths, statePaths } from '../state.ts';
 import { type Journal, openJournal } from './journal.ts';

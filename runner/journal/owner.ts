@@ -5,8 +5,8 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { KfsError } from '../errors.ts';
-import { assertHere } from './away.ts';
+import { KfsError } from '../../base/errors.ts';
+import { assertHere } from './handover.ts';
 import { isBusy, journalError } from './sqlite-error.ts';
 
 export interface Owner {

@@ -1,6 +1,6 @@
 /** The journal's tables, one migration a version. A migration that was released is never changed. */
 import type { DatabaseSync } from 'node:sqlite';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 
 const MIGRATIONS = [
   `CREATE TABLE events (

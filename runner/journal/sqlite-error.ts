@@ -1,5 +1,5 @@
 /** What SQLite and the file system complain about, in words a person can act on. */
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 
 /** Primary result codes of SQLite; `errcode` carries them in its low byte. */
 const BUSY = 5;

@@ -12,7 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { type StatePaths, statePaths } from '../state.ts';
 import { asciicast } from './asciicast.ts';
 import { rawFile, readTiming, readTranscript, TranscriptWriter, timingFile } from './transcript.ts';

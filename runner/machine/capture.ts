@@ -1,6 +1,6 @@
 /** A short script without a terminal: a check. */
 import { randomBytes } from 'node:crypto';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { Carrier } from './carrier.ts';
 import type { Channel } from './channel.ts';
 import type { Captured } from './machine.ts';

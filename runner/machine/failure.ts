@@ -1,5 +1,5 @@
 /** What ssh says when it fails, as errors that name the next action. */
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { SshTarget } from './machine.ts';
 
 /** Pure: from ssh's stderr to the reason. */

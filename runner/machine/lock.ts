@@ -1,5 +1,5 @@
 /** The machine's lock: held by a channel, on the host itself, so that it dies with its holder. */
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { Carrier } from './carrier.ts';
 import { READY } from './carrier.ts';
 import type { Lock } from './machine.ts';

@@ -1,5 +1,5 @@
 /** A request with one answer. */
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { Carrier } from './carrier.ts';
 import { READY } from './carrier.ts';
 import type { Channel } from './channel.ts';

@@ -1,9 +1,7 @@
 /** How values and bytes are written for the supervisor's shell. Pure. */
+import { shellQuote } from '../../base/shell-word.ts';
 
 const NAME = /^[A-Z_][A-Z0-9_]*$/;
-
-/** A shell word that stands for exactly this text. */
-export const quote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 /** `export NAME='value'` lines, in order. */
 export function exportLines(env: Record<string, string>): string {
@@ -11,7 +9,7 @@ export function exportLines(env: Record<string, string>): string {
     .map(([name, value]) => {
       if (!NAME.test(name)) throw new TypeError(`not a variable's name: ${name}`);
       if (value.includes('\0')) throw new TypeError(`a variable cannot hold a NUL byte: ${name}`);
-      return `export ${name}=${quote(value)}\n`;
+      return `export ${name}=${shellQuote(value)}\n`;
     })
     .join('');
 }

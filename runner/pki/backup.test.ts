@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { StatePaths } from '../state.ts';
 import { backup, restore } from './backup.ts';
 import { filesBelow } from './files.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { after, test } from 'node:test';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { Plan } from '../plan/plan.ts';
 import { init } from './init.ts';
 import { cleanUp, emptyState, lab, machine } from './testing/lab.ts';

@@ -3,7 +3,7 @@
  * would not accept, or would accept for more than the plan says.
  */
 import { isIPv4 } from 'node:net';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { contains, parseAddress, parseRange } from '../plan/addresses.ts';
 import { isDomainName, isLabel } from '../plan/fields.ts';
 import type { Plan } from '../plan/plan.ts';

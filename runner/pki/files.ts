@@ -17,7 +17,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 
 export const has = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
 

@@ -3,7 +3,7 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { chmodSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { filesBelow } from './files.ts';
 import { init } from './init.ts';
 import { cleanUp, emptyState, fullState, lab, machine, picture } from './testing/lab.ts';

@@ -3,7 +3,7 @@
  * certificate is issued again when it is not what the plan asks for, or, for `renew`, when it is due.
  */
 import { join } from 'node:path';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { Plan } from '../plan/plan.ts';
 import type { StatePaths } from '../state.ts';
 import { catalogue } from './catalogue.ts';

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import type { Writable } from 'node:stream';
 import { buffer, text } from 'node:stream/consumers';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 
 export interface Input {
   input?: string | Buffer;

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { Plan, PlannedMachine } from '../plan/plan.ts';
 import type { StatePaths } from '../state.ts';
 import { create, has, readIf, replace } from './files.ts';

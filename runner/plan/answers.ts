@@ -1,6 +1,6 @@
 /** From flags to a plan: what `kfs plan init` is told, and what it can work out itself. */
 import { networkInterfaces } from 'node:os';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { contains, formatAddress, parseAddress, parseRange } from './addresses.ts';
 import { normalMac } from './fields.ts';
 import type { PlanPath } from './issue.ts';

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { realpathSync, statSync } from 'node:fs';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { PlanPath } from './issue.ts';
 import { type ParsedPlan, parsePlan, readPlanText } from './load.ts';
 import { removePath, setPath } from './splice.ts';

@@ -1,6 +1,8 @@
 /** From the plan to what a step sees, and to the same as a file that any shell can source. */
+
 import { delimiter } from 'node:path';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
+import { shellQuote } from '../../base/shell-word.ts';
 import type { StatePaths } from '../state.ts';
 import type { Plan } from './plan.ts';
 import { CLUSTER_VARIABLES, MACHINE_VARIABLES, WORKSTATION_VARIABLES } from './variables.ts';
@@ -56,9 +58,6 @@ function machineOf(plan: Plan | null, name: string) {
     next: `its machines are ${names}`,
   });
 }
-
-/** In single quotes nothing has a meaning, but for the quote itself: bash, dash and zsh agree on that. */
-export const shellQuote = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
 
 /**
  * The environment as a file to source, in the sh that bash, dash and zsh share. Of PATH only our two first

@@ -1,5 +1,5 @@
 /** What is wrong with a plan, and the error that carries it. */
-import { formatPlace, KfsError, type Place } from '../errors.ts';
+import { formatPlace, KfsError, type Place } from '../../base/errors.ts';
 
 /** Where in the plan, e.g. `['machines', 0, 'mac']`. */
 export type PlanPath = (string | number)[];

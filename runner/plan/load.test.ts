@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { formatError, KfsError } from '../errors.ts';
+import { formatError, KfsError } from '../../base/errors.ts';
 import { loadPlan, loadPlanIfAny, PlanError, parsePlan } from './load.ts';
 import { ONE, replaced, THREE } from './testing/plans.ts';
 import { VERSIONS } from './versions.ts';

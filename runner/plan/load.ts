@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { z } from 'zod';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { fromHome } from '../home.ts';
 import { PlanError, type PlanIssue, type PlanPath } from './issue.ts';
 import type { Plan } from './plan.ts';

@@ -1,5 +1,5 @@
 /** Machines that join a plan: what a person does not say of them follows from those that are there. Pure. */
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { contains, formatAddress, parseAddress, parseRange } from './addresses.ts';
 import type { WrittenMachine } from './answers.ts';
 import { normalMac } from './fields.ts';

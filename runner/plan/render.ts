@@ -1,7 +1,7 @@
 /** Writes what follows from the plan into the state directory: `cluster.env` and the ssh_config. */
 import { chmodSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { StatePaths } from '../state.ts';
 import { environmentFor, renderEnv } from './environment.ts';
 import type { Plan } from './plan.ts';

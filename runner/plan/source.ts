@@ -12,7 +12,7 @@ import {
   type YAMLParseError,
   type YAMLWarning,
 } from 'yaml';
-import type { Place } from '../errors.ts';
+import type { Place } from '../../base/errors.ts';
 import type { PlanIssue, PlanPath } from './issue.ts';
 import { type Unseen, wrongCoding } from './saved.ts';
 

@@ -1,6 +1,6 @@
 /** Changes one place of a YAML text and leaves every other byte as it is. */
 import { type Document, isAlias, isCollection, isMap, isScalar, isSeq, type Node, parseDocument } from 'yaml';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { PlanPath } from './issue.ts';
 import {
   blockText,

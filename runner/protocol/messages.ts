@@ -5,8 +5,9 @@
  * The page sends ids, digests, input bytes, sizes and fields of the plan, and never shell text. Every message
  * with a `request` number is answered once, by `reply` or by `refused`.
  */
+
+import type { ErrorCode } from '../../base/errors.ts';
 import type { StepKind } from '../book/manifest.ts';
-import type { ErrorCode } from '../errors.ts';
 import type { Cell, JournalEvent, RunMode } from '../events.ts';
 import type { CertificateSummary } from '../pki/summary.ts';
 import type {

@@ -1,6 +1,7 @@
 /** One run while it goes on: what its phases share, and how it is stopped. */
+
+import type { ErrorCode } from '../../base/errors.ts';
 import type { Step } from '../book/manifest.ts';
-import type { ErrorCode } from '../errors.ts';
 import type { Outcome, RunMode } from '../events.ts';
 import type { Machine, Size } from '../machine/machine.ts';
 import type { Stay } from './hosts.ts';
@@ -41,7 +42,7 @@ export class ActiveRun {
   /** The job is on its host: input, sizes and Stop go there. */
   onHost = false;
   /** The machine did not answer at the beginning: for a step that a person does, that is no reason to wait. */
-  away = false;
+  unreachable = false;
   #stopWanted = false;
   /** Set while a person is waited for; called with who did it. */
   handsDone: ((by: string) => void) | undefined;

@@ -1,7 +1,8 @@
 /** Which steps of the book a selection names, whatever their state and the plan. */
+
+import { KfsError } from '../../base/errors.ts';
 import type { Manifest, Step } from '../book/manifest.ts';
 import { isNamed } from '../book/named.ts';
-import { KfsError } from '../errors.ts';
 import type { Selection } from './runner.ts';
 
 /** In the book's order. Throws step-unknown for a name that the book does not have. */

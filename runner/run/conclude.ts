@@ -1,5 +1,5 @@
 /** How a run ends: recorded, and its copy on the host forgotten; or left to be found again. */
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { flushTranscript } from '../journal/transcript.ts';
 import { type ActiveRun, Detached, LinkLost, type Verdict } from './active-run.ts';
 import type { Core } from './core.ts';

@@ -1,6 +1,7 @@
 /** What every part of the engine works with: book and plan, history and journal, hosts, and the one way to record. */
+
+import { KfsError } from '../../base/errors.ts';
 import type { Manifest, Step } from '../book/manifest.ts';
-import { KfsError } from '../errors.ts';
 import type { JournalEvent, RunEvent } from '../events.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { Plan, PlannedMachine } from '../plan/plan.ts';

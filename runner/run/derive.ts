@@ -12,7 +12,7 @@
  */
 import type { Step } from '../book/manifest.ts';
 import type { Cell } from '../events.ts';
-import { differing, type Folded, fold, latest, shaking } from './fold.ts';
+import { differing, type Folded, fold, invalidating, latest } from './fold.ts';
 import { type History, identityByName } from './history.ts';
 import { asksForAll, type Need, needsOf } from './needs.ts';
 import { type Book, type CellRef, keyOf } from './subjects.ts';
@@ -33,8 +33,8 @@ export class Cells {
   readonly #sources: Sources;
   readonly #folded = new Map<string, Folded>();
   readonly #stale = new Map<string, string | undefined>();
-  readonly #shaken = new Map<string, string | undefined>();
-  readonly #bumps = new Map<string, number[]>();
+  readonly #invalidated = new Map<string, string | undefined>();
+  readonly #rebuilds = new Map<string, number[]>();
 
   constructor(sources: Sources) {
     this.#sources = sources;
@@ -71,8 +71,8 @@ export class Cells {
   }
 
   /** Why what stands on it is stale with it. */
-  #shakes(ref: CellRef): string | undefined {
-    return this.#once(this.#shaken, ref, shaking);
+  #invalidates(ref: CellRef): string | undefined {
+    return this.#once(this.#invalidated, ref, invalidating);
   }
 
   #once(known: Map<string, string | undefined>, ref: CellRef, differ: typeof differing): string | undefined {
@@ -172,19 +172,19 @@ export class Cells {
   #wayStale(way: CellRef[], subject: string, seq: number): string | undefined {
     for (const each of way) {
       const where = each.subject === subject ? '' : ` on ${each.subject}`;
-      if (this.#shakes(each) !== undefined) return `depends on \`${each.step}\`${where}, which is stale`;
-      if (this.#bumpsOf(each).some(bump => bump > seq))
+      if (this.#invalidates(each) !== undefined) return `depends on \`${each.step}\`${where}, which is stale`;
+      if (this.#rebuildsOf(each).some(rebuild => rebuild > seq))
         return `depends on \`${each.step}\`${where}, which has changed and run again since`;
     }
     return undefined;
   }
 
   /** The journal's positions at which it became something else for what stands on it. */
-  #bumpsOf(ref: CellRef): number[] {
+  #rebuildsOf(ref: CellRef): number[] {
     const key = keyOf(ref);
-    const known = this.#bumps.get(key);
+    const known = this.#rebuilds.get(key);
     if (known) return known;
-    this.#bumps.set(key, []);
+    this.#rebuilds.set(key, []);
     const step = this.#sources.book.step(ref.step);
     const beneath = step ? this.#basis(step, ref.subject).flatMap(need => need.ways.flat()) : [];
     const versions = step ? this.folded(ref).versions : [];
@@ -192,10 +192,10 @@ export class Cells {
       const before = versions[index - 1];
       if (!before || !ran) return [];
       const moved = () =>
-        beneath.some(each => this.#bumpsOf(each).some(bump => before.seq < bump && bump < seq));
+        beneath.some(each => this.#rebuildsOf(each).some(rebuild => before.seq < rebuild && rebuild < seq));
       return changed || this.#doesOther(step!, before.digest, digest) || moved() ? [seq] : [];
     });
-    this.#bumps.set(key, found);
+    this.#rebuilds.set(key, found);
     return found;
   }
 

@@ -1,7 +1,7 @@
 /** The run engine: wires journal, hosts and the order of work into the `Runner` that server and command line ask. */
 import { isDeepStrictEqual } from 'node:util';
+import { KfsError } from '../../base/errors.ts';
 import type { Manifest } from '../book/manifest.ts';
-import { KfsError } from '../errors.ts';
 import type { Cell } from '../events.ts';
 import { openJournal } from '../journal/journal.ts';
 import { readTranscript } from '../journal/transcript.ts';
@@ -124,7 +124,7 @@ class Engine implements Runner {
     return joining(this.#core, machines);
   }
 
-  async renew(machines: string[]): Promise<void> {
+  async forget(machines: string[]): Promise<void> {
     const { history } = this.#core;
     for (const machine of machines) {
       const identity = identityByName(machine);

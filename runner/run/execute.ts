@@ -2,8 +2,8 @@
  * The job itself: shipped and started under the supervisor of its host, followed to its end however often the
  * link goes, recorded byte by byte. What is recorded comes first, who watches second.
  */
-import { duration } from '../duration.ts';
-import { KfsError } from '../errors.ts';
+import { duration } from '../../base/duration.ts';
+import { KfsError } from '../../base/errors.ts';
 import { TranscriptWriter } from '../journal/transcript.ts';
 import type { Chunk, Ending, Process } from '../machine/machine.ts';
 import { type ActiveRun, Detached, LinkLost, type Verdict } from './active-run.ts';

@@ -73,7 +73,7 @@ function prove(folded: Folded, run: RunRecord, finished: { at: number; seq: numb
   const { digest, inputs, mode } = run.started;
   if (mode === 'check' && before) return;
   const ran = run.finished?.outcome === 'done';
-  const changed = before !== undefined && ran && shaking(before.inputs, inputs).length > 0;
+  const changed = before !== undefined && ran && invalidating(before.inputs, inputs).length > 0;
   folded.versions.push({ seq: finished.seq, digest, inputs, ran, changed });
 }
 
@@ -100,7 +100,7 @@ function durationOf(run: RunRecord): number | undefined {
  * Where the runner keeps its things says nothing about what a step builds: a state directory that was moved or
  * restored elsewhere brings all of it along. Nor does it matter who serves the mirror: each file has its digest.
  */
-export const PLACES = new Set([
+export const PATH_VARIABLES = new Set([
   'KFS_HOME',
   'KFS_STATE',
   'KFS_PKI',
@@ -112,7 +112,7 @@ export const PLACES = new Set([
 
 /** Names whose values differ, of those that `now` has. */
 export function differing(before: Record<string, string>, now: Record<string, string>): string[] {
-  return Object.keys(now).filter(name => !PLACES.has(name) && before[name] !== now[name]);
+  return Object.keys(now).filter(name => !PATH_VARIABLES.has(name) && before[name] !== now[name]);
 }
 
 /** Which version of a program there is, which build of it, and how many copies Ceph keeps of the same data. */
@@ -123,7 +123,7 @@ const REPLACEMENTS = /^KFS_(VERSION|BUILD)_|^KFS_CEPH_COPIES$/;
  * what it has built for those that were there stays as it was, and so does all that stands on that. A program of another
  * version or build takes the place of the old one: who installs or starts it does so again, and nobody else has to.
  */
-export function shaking(before: Record<string, string>, now: Record<string, string>): string[] {
+export function invalidating(before: Record<string, string>, now: Record<string, string>): string[] {
   return differing(before, now).filter(
     name =>
       !REPLACEMENTS.test(name) &&

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { testBook, testPlan } from './testing/book.ts';
 import { openDesk } from './testing/desk.ts';
 

@@ -1,5 +1,5 @@
 /** Steps that a person does, or a power driver in his place; the check decides whether it was done. */
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { ActiveRun, Verdict } from './active-run.ts';
 import { Backoff } from './backoff.ts';
 import type { Core } from './core.ts';

@@ -3,7 +3,7 @@
  * workstation for several machines runs for them side by side, under one lock.
  */
 import { hostname, userInfo } from 'node:os';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { Lock, Machine } from '../machine/machine.ts';
 
 interface Occupied {

@@ -1,5 +1,5 @@
 /** Checks: run without a terminal, read only, and tried again until they hold or their time is over. */
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { RunChecked } from '../events.ts';
 import type { Captured } from '../machine/machine.ts';
 import { type ActiveRun, LinkLost, type Verdict } from './active-run.ts';

@@ -1,5 +1,5 @@
 /** Who a machine is now: its machine-id and boot id, recorded when they differ from what was known. */
-import { duration } from '../duration.ts';
+import { duration } from '../../base/duration.ts';
 import type { Facts, Machine } from '../machine/machine.ts';
 import type { ActiveRun, Verdict } from './active-run.ts';
 import { Backoff } from './backoff.ts';

@@ -15,7 +15,7 @@ import type { RunRecord } from './history.ts';
 import { checkFailed, type Looked, look, recordLook, settle, silence } from './look.ts';
 import { see, waitForBoot } from './machine-seen.ts';
 import { NEVER_STARTED, saysNeverStarted } from './never-started.ts';
-import { pastTheStick } from './past-the-stick.ts';
+import { notReinstalled } from './not-reinstalled.ts';
 import { spared } from './spared.ts';
 import { unprovenNeed } from './unproven-need.ts';
 
@@ -75,17 +75,17 @@ export async function afterJob(core: Core, active: ActiveRun): Promise<Verdict> 
 /** The check after: decides whether what ran has done what it is for. */
 export async function after(core: Core, active: ActiveRun): Promise<Verdict> {
   const { step, subject, machine } = active;
-  const away = step.handsMs !== undefined || step.reboots;
+  const goesOffline = step.handsMs !== undefined || step.reboots;
   if (!step.check) return { outcome: 'done', reason: 'exit status 0' };
-  if (!away) await flushSubject(core, active);
-  const seen = away && subject !== 'workstation' ? () => seeSubject(core, active) : undefined;
-  const options = { patient: !away, ...(seen && { before: seen }) };
+  if (!goesOffline) await flushSubject(core, active);
+  const seen = goesOffline && subject !== 'workstation' ? () => seeSubject(core, active) : undefined;
+  const options = { patient: !goesOffline, ...(seen && { before: seen }) };
   const looked = await settle(core, active, step.check.text, options);
   if (!looked) return STOPPED;
   await recordLook(core, active, 'after', looked);
   if (!looked.holds) return checkFailed(looked);
   const done: Verdict = { outcome: 'done', reason: `the step ran, and its check passes on ${machine.name}` };
-  return (await pastTheStick(core, active)) ?? done;
+  return (await notReinstalled(core, active)) ?? done;
 }
 
 /** The shortcut: what holds already is proven, not run. Never for what is stale. */
@@ -104,7 +104,7 @@ async function checkBefore(core: Core, active: ActiveRun, asked: Asked): Promise
   if (!prove)
     return {
       outcome: 'proven',
-      reason: stale === undefined ? 'the check already passes' : kept(active, stale),
+      reason: stale === undefined ? 'the check already passes' : dataStays(active, stale),
     };
   return {
     outcome: 'check-failed',
@@ -112,12 +112,12 @@ async function checkBefore(core: Core, active: ActiveRun, asked: Asked): Promise
   };
 }
 
-const kept = ({ step, subject }: ActiveRun, stale: string) =>
+const dataStays = ({ step, subject }: ActiveRun, stale: string) =>
   `the step has changed (${stale}), but its check passes, so ${step.destroys} stays as it is (to run the step anyway: \`kfs run ${step.id} --force --destroy ${subject}\`)`;
 
 /** A machine that a person is to switch on does not answer: its check does not hold, and that is all. */
 async function lookOrSilence(active: ActiveRun, script: string): Promise<Looked | undefined> {
-  if (active.away) return silence(`${active.host} doesn't answer`);
+  if (active.unreachable) return silence(`${active.host} doesn't answer`);
   try {
     return await look(active, script);
   } catch (error) {

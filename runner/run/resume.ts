@@ -3,8 +3,8 @@
  * host, followed to its end and recorded as it really ended; what was never started is recorded as that.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { KfsError } from '../../base/errors.ts';
 import type { Step } from '../book/manifest.ts';
-import { KfsError } from '../errors.ts';
 import { readTranscript, TranscriptWriter } from '../journal/transcript.ts';
 import type { JobStatus } from '../machine/machine.ts';
 import { ActiveRun, type Verdict } from './active-run.ts';

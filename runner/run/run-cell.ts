@@ -1,7 +1,7 @@
 /** One run from the request to its last event: admitted, recorded as started, worked, recorded as finished. */
 import { randomBytes } from 'node:crypto';
+import { KfsError } from '../../base/errors.ts';
 import type { Step } from '../book/manifest.ts';
-import { KfsError } from '../errors.ts';
 import { ActiveRun } from './active-run.ts';
 import { Backoff } from './backoff.ts';
 import { conclude, refusal } from './conclude.ts';
@@ -100,8 +100,8 @@ async function approach(core: Core, active: ActiveRun): Promise<KfsError | undef
   const seen = machine.name === 'workstation' ? undefined : see(core, machine, signal);
   const results = await Promise.allSettled([seen, lock(active)]);
   const failed = results.find(result => result.status === 'rejected');
-  if (failed && !mayBeAway(step, failed.reason)) throw failed.reason;
-  active.away = failed !== undefined;
+  if (failed && !mayBeOff(step, failed.reason)) throw failed.reason;
+  active.unreachable = failed !== undefined;
   if (step.reboots && machine.name === 'workstation' && subject !== 'workstation')
     await see(core, core.hosts.machine(subject), signal).catch(() => {});
   if (active.fields.mode === 'check') return undefined;
@@ -123,7 +123,7 @@ async function lock(active: ActiveRun): Promise<void> {
 }
 
 /** The machine of a `hands` step may not be there yet; only another runner's lock keeps us out. */
-const mayBeAway = (step: Step, error: unknown): boolean =>
+const mayBeOff = (step: Step, error: unknown): boolean =>
   step.handsMs !== undefined && error instanceof KfsError && error.code !== 'machine-locked';
 
 function asObstacle(error: unknown): KfsError {

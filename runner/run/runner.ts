@@ -1,8 +1,9 @@
 /**
  * What the server and the command line ask of the run engine. `engine.ts` implements it.
  */
+
+import type { ErrorCode } from '../../base/errors.ts';
 import type { Manifest } from '../book/manifest.ts';
-import type { ErrorCode } from '../errors.ts';
 import type { Cell, Outcome, RunEvent, RunMode } from '../events.ts';
 import type { Machine, Size } from '../machine/machine.ts';
 import type { Plan } from '../plan/plan.ts';
@@ -102,7 +103,7 @@ export interface Runner {
    */
   joining(machines: string[]): (off?: string[]) => CellRef[];
   /** Other machines get these names, so what was done on the former ones no longer counts. */
-  renew(machines: string[]): Promise<void>;
+  forget(machines: string[]): Promise<void>;
   /** What must know that machines have left the plan that was there before. */
   leaving(before: Plan): () => CellRef[];
   /** What `series` would run: for `--dry-run` and for confirmation. */

@@ -29,7 +29,7 @@ export function expand(book: Book, cells: Cells, selection: Selection): Planned[
       ),
     named: named.has(step.id),
   }));
-  return withoutSpares(cells, planned, ofLab(book.plan)).filter(({ subjects }) => subjects.length > 0);
+  return oneOfEachAlternative(cells, planned, ofLab(book.plan)).filter(({ subjects }) => subjects.length > 0);
 }
 
 function wanted(selection: Selection, step: Step, subject: string): boolean {
@@ -53,7 +53,7 @@ function staleAndNew(book: Book, cells: Cells): Set<string> {
  * Of alternatives one is run for a subject: the one that is named, else the one that is proven, or was once, else the
  * first that we have run ourselves. A rehearsal for the lab is no alternative on other machines.
  */
-function withoutSpares(cells: Cells, planned: Planned[], lab: boolean): Planned[] {
+function oneOfEachAlternative(cells: Cells, planned: Planned[], lab: boolean): Planned[] {
   const isFirst = ({ step, named }: Planned, subject: string): boolean => {
     if (step.either === undefined || named) return true;
     const others = planned.filter(

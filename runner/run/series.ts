@@ -1,6 +1,7 @@
 /** Many cells in the book's order: step after step, each on its subjects side by side. */
+
+import { KfsError } from '../../base/errors.ts';
 import type { Step } from '../book/manifest.ts';
-import { KfsError } from '../errors.ts';
 import { isGood } from '../events.ts';
 import type { Core } from './core.ts';
 import { Failures } from './failures.ts';

@@ -1,6 +1,7 @@
 /** The refusal of a step for which something must be proven first. */
+
+import { KfsError } from '../../base/errors.ts';
 import type { Step } from '../book/manifest.ts';
-import { KfsError } from '../errors.ts';
 import type { ActiveRun } from './active-run.ts';
 import type { Core } from './core.ts';
 

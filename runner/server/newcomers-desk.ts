@@ -1,7 +1,7 @@
 /** Lets machines join that the plan doesn't have, as `kfs install welcome` does. */
 import { join } from 'node:path';
-import { folderOf } from '../../software/os-image/install/folder.ts';
-import { Welcomes } from '../../software/os-image/welcome/welcome.ts';
+import { folderOf } from '../install/folder.ts';
+import { Welcomes } from '../install/welcome/welcome.ts';
 import type { Replies } from '../protocol/messages.ts';
 
 /** With a number, so many may join during the next hour. */

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parse } from 'yaml';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { editPlan, planDigest, savePlan } from '../plan/edit.ts';
 import type { PlanIssue } from '../plan/issue.ts';
 import { readPlanText } from '../plan/load.ts';

@@ -1,5 +1,5 @@
 /** A request that is not carried out, as the page is told it. */
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { Refusal } from '../protocol/messages.ts';
 
 export class Refused extends Error {

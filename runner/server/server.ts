@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { KfsError } from '../errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';
 import { certificatesOf } from './certificates.ts';

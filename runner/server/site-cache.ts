@@ -29,6 +29,7 @@ const MAKERS = [
   'styles',
   'public',
   'package-lock.json',
+  'base/duration.ts',
   'runner/book',
   'runner/protocol',
 ];

@@ -1,8 +1,8 @@
 /** Watches the book and the plan, and tells the runner and the pages when they change. */
 import { existsSync, type FSWatcher, mkdirSync, watch } from 'node:fs';
 import { basename, dirname } from 'node:path';
+import { formatError } from '../../base/errors.ts';
 import type { Manifest } from '../book/manifest.ts';
-import { formatError } from '../errors.ts';
 import type { Plan } from '../plan/plan.ts';
 import type { Hub } from './hub.ts';
 import type { Site } from './static.ts';

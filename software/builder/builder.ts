@@ -4,8 +4,8 @@
  */
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { KfsError } from '../../runner/errors.ts';
-import { ensurePackages } from '../../runner/host-packages.ts';
+import { KfsError } from '../../base/errors.ts';
+import { ensurePackages } from '../../base/host-packages.ts';
 import { aptMeter } from './apt.ts';
 import { cached, cacheFolder, digestOf, type Report } from './cache.ts';
 import { discard } from './discard.ts';

@@ -9,7 +9,7 @@ import { mkdir, open, readFile, rename, rm, statfs } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { KfsError } from '../../runner/errors.ts';
+import { KfsError } from '../../base/errors.ts';
 
 /** What long work tells whoever waits for it; `done` of `total` in whatever unit the phase has. */
 export interface Progress {

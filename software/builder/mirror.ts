@@ -1,8 +1,8 @@
 /** Where this host gets Debian from: its own apt says it, so no host name is written in this project. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { KfsError } from '../../runner/errors.ts';
-import { ensurePackages } from '../../runner/host-packages.ts';
+import { KfsError } from '../../base/errors.ts';
+import { ensurePackages } from '../../base/host-packages.ts';
 
 const run = promisify(execFile);
 

@@ -6,7 +6,7 @@
 import { createWriteStream, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { KfsError } from '../../runner/errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { aptMeter } from '../builder/apt.ts';
 import { type Builder, ensureBuilder } from '../builder/builder.ts';
 import { cached, cacheFolder, digestOf, type Report } from '../builder/cache.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { KfsError } from '../../runner/errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { ignitionOf, writeConfig } from './config.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kfs-config-'));

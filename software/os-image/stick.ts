@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { chmod, copyFile, mkdir, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
-import { KfsError } from '../../runner/errors.ts';
+import { KfsError } from '../../base/errors.ts';
 import { ensureBuilder } from '../builder/builder.ts';
 import { needSpace, type Report } from '../builder/cache.ts';
 import { imageDigest } from './digests.ts';

@@ -1,5 +1,5 @@
 /** Rule `step-duplicate`: an id names one step in the whole book, and no part of it. */
-import { formatPlace, type Place } from '../../errors.ts';
+import { formatPlace, type Place } from '../../../base/errors.ts';
 import type { CompiledChapter } from '../chapter.ts';
 import type { Finding } from '../finding.ts';
 

@@ -3,7 +3,7 @@
  * and a new machine's Ignition config share one source. Files below a directory made by `mktemp` are nobody's
  * concern; programs may be copied (`install`, `cp`, `curl --output`).
  */
-import type { Place } from '../../errors.ts';
+import type { Place } from '../../../base/errors.ts';
 import { type ReadFile, readFiles } from '../files.ts';
 import type { Finding } from '../finding.ts';
 import { givenScripts, operands, type Program, programOf } from '../shell/program.ts';

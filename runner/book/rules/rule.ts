@@ -1,5 +1,5 @@
 /** What a rule over the text of steps gets, and how it says where something is. */
-import type { Place } from '../../errors.ts';
+import type { Place } from '../../../base/errors.ts';
 import type { CompiledChapter } from '../chapter.ts';
 import type { Finding } from '../finding.ts';
 import type { Step } from '../manifest.ts';

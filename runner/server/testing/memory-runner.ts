@@ -78,7 +78,7 @@ export class MemoryRunner implements Runner {
   staleUnder = (): Cell[] => [];
   joining: Runner['joining'] = () => () => [];
   leaving: Runner['leaving'] = () => () => [];
-  renew = async (): Promise<void> => {};
+  forget = async (): Promise<void> => {};
   subscribe(listener: (event: RunEvent, cell: Cell | undefined) => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);

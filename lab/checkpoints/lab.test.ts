@@ -1,0 +1,62 @@
+/** Machines that are kept while they run, and put back. */
+import assert from 'node:assert/strict';
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join, relative } from 'node:path';
+import { after, before, describe, test } from 'node:test';
+import { ensureTestImage } from '../image/test-image.ts';
+import { Lab } from '../lab.ts';
+import { noLab, planOf, sshTo, switchOn } from '../testing/support.ts';
+import { CheckpointStore } from './states.ts';
+
+describe('a lab that is kept', { skip: noLab, timeout: 1_200_000 }, () => {
+  let folder: string;
+  let lab: Lab;
+  let image: string;
+  let states: CheckpointStore;
+  const journal = () => join(folder, 'state', 'journal');
+  const parts = { copied: ['journal'], linked: [] };
+  const ssh = (name: string, command: string) => sshTo(lab, image, name, command);
+
+  before(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'kfs-kept-'));
+    image = await ensureTestImage();
+    states = new CheckpointStore(join(folder, 'kept'));
+    await mkdir(join(folder, 'state'));
+    lab = new Lab(join(folder, 'state', 'lab'));
+    await lab.up({ plan: await planOf(folder, 2), settings: { image, memory: 512, disk: 2, data: 1 } });
+    await Promise.all(['n1', 'n2'].map(name => switchOn(lab, name)));
+  });
+  after(async () => {
+    await lab?.down({ erase: true });
+    await rm(folder, { recursive: true, force: true });
+  });
+
+  test('its machines go on meanwhile, and come back as they all were at that moment, with what was saved with them', async () => {
+    await writeFile(journal(), 'then');
+    // Both write the time, as fast as they can, from before the moment until after it.
+    const tick = 'while :; do date +%s%N > /root/tick; sync /root/tick; done';
+    for (const name of ['n1', 'n2'])
+      await ssh(name, `echo kept > /root/file; sync; nohup sh -c '${tick}' >/dev/null 2>&1 &`);
+    const booted = await ssh('n1', 'cat /proc/sys/kernel/random/boot_id');
+    await lab.keep('moment', {}, parts, states);
+    assert.equal(await ssh('n1', 'cat /proc/sys/kernel/random/boot_id'), booted, 'it has not been restarted');
+    await writeFile(journal(), 'now');
+    for (const name of ['n1', 'n2']) await ssh(name, 'rm /root/file; sync');
+    const settled: string[] = [];
+    await lab.restoreCheckpoint('moment', [], states, async prepared => {
+      const twin = join(prepared, relative(dirname(lab.paths.root), journal()));
+      for (const file of [twin, journal()]) settled.push(await readFile(file, 'utf8'));
+    });
+    assert.deepEqual(settled, ['then', 'now'], 'it can be changed before anything is put in place');
+    assert.equal(await readFile(journal(), 'utf8'), 'then');
+    await Promise.all(['n1', 'n2'].map(name => switchOn(lab, name)));
+    const ticks: number[] = [];
+    for (const name of ['n1', 'n2']) {
+      const [kept, tick] = (await ssh(name, 'cat /root/file /root/tick')).split('\n');
+      assert.equal(kept, 'kept');
+      ticks.push(Number(tick) / 1e9);
+    }
+    assert.ok(Math.abs(ticks[0]! - ticks[1]!) < 2, `one moment for both, not ${ticks.join(' and ')}`);
+  });
+});

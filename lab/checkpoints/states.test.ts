@@ -1,0 +1,173 @@
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import {
+  mkdir,
+  mkdtemp,
+  open,
+  readdir,
+  readFile,
+  rm,
+  stat,
+  symlink,
+  utimes,
+  writeFile,
+} from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, test } from 'node:test';
+import { diskUse } from '../disks.ts';
+import { CheckpointStore, type RunningLab } from './states.ts';
+
+const MIB = 2 ** 20;
+let folder: string;
+let root: string;
+let disk: string;
+
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'kfs-states-'));
+  root = join(folder, 'state');
+  disk = join(root, 'machines', 'n1', 'disk0.img');
+  await mkdir(join(root, 'machines', 'n1'), { recursive: true });
+  await mkdir(join(root, 'mirror'));
+  await writeFile(join(root, 'mirror', 'program'), 'program');
+  await mkdir(join(root, 'pki'), { mode: 0o700 });
+  await writeFile(join(root, 'pki', 'key'), 'secret', { mode: 0o600 });
+  await symlink('key', join(root, 'pki', 'current'));
+  await writeAt(5 * MIB, Buffer.alloc(3 * MIB, 'a'), 2000 * MIB);
+});
+afterEach(() => rm(folder, { recursive: true, force: true }));
+
+async function writeAt(position: number, bytes: Buffer, size?: number): Promise<void> {
+  const handle = await open(disk, 'a+').then(async file => {
+    await file.close();
+    return open(disk, 'r+');
+  });
+  if (size) await handle.truncate(size);
+  await handle.write(bytes, 0, null, position);
+  await handle.close();
+}
+
+const names = async (states: CheckpointStore) => (await states.list()).map(({ name }) => name);
+const running = (still: RunningLab['still'] = copy => copy()): RunningLab => ({
+  root,
+  copied: ['pki'],
+  linked: ['mirror'],
+  disks: 'machines',
+  still,
+});
+
+test('a state comes back as it was: holes, modes, links and what was written while it was being copied', async () => {
+  const states = new CheckpointStore(join(folder, 'kept'));
+  await utimes(join(root, 'pki', 'key'), 1e9, 1e9);
+  await states.keep(
+    'etcd',
+    {},
+    running(async copy => {
+      await writeAt(900 * MIB + 3, Buffer.from('late'));
+      await copy();
+    }),
+  );
+  await writeFile(disk, 'broken');
+  const to = join(folder, 'back');
+  assert.deepEqual(await states.copyTo('etcd', to), ['machines', 'pki', 'mirror']);
+  const back = await open(join(to, 'machines/n1/disk0.img'));
+  const { size, blocks } = await back.stat();
+  assert.equal(size, 2000 * MIB);
+  assert.ok(blocks * 512 < 8 * MIB, 'holes stay holes');
+  const read = async (length: number, at: number) =>
+    (await back.read(Buffer.alloc(length), 0, length, at)).buffer;
+  assert.deepEqual(await read(3 * MIB + 2, 5 * MIB - 1), Buffer.from(`\0${'a'.repeat(3 * MIB)}\0`));
+  assert.equal((await read(6, 900 * MIB + 2)).toString(), '\0late\0');
+  await back.close();
+  assert.equal((await stat(join(to, 'pki/key'))).mode & 0o777, 0o600);
+  assert.ok(Math.abs((await stat(join(to, 'pki/key'))).mtimeMs - 1e12) < 1, 'steps ask which file is newer');
+  assert.equal(await readFile(join(to, 'pki/current'), 'utf8'), 'secret');
+  assert.equal((await stat(join(to, 'mirror/program'))).ino, (await stat(join(root, 'mirror/program'))).ino);
+});
+
+test('a piece in which one byte changes after the first reading is kept as it is afterwards', async () => {
+  const states = new CheckpointStore(join(folder, 'kept'));
+  await states.keep(
+    'etcd',
+    {},
+    running(async copy => {
+      await writeAt(6 * MIB + 7, Buffer.from('b'));
+      await copy();
+    }),
+  );
+  await states.copyTo('etcd', join(folder, 'back'));
+  const back = await open(join(folder, 'back/machines/n1/disk0.img'));
+  const { buffer } = await back.read(Buffer.alloc(3), 0, 3, 6 * MIB + 6);
+  await back.close();
+  assert.equal(buffer.toString(), 'aba');
+});
+
+test('states share what they have in common, and the oldest goes when all are too large', async () => {
+  const kept = join(folder, 'kept');
+  const states = new CheckpointStore(kept, 5 * MIB);
+  const keep = (name: string) => states.keep(name, { name }, running());
+  await writeAt(100 * MIB, randomBytes(MIB));
+  await keep('one');
+  const alone = await diskUse([kept]);
+  await writeAt(5 * MIB, Buffer.from('b'));
+  await keep('two');
+  assert.ok((await diskUse([kept])) < alone * 1.5, 'the second costs what is new in it');
+  assert.deepEqual(await names(states), ['two', 'one']);
+  await states.copyTo('one', join(folder, 'used'));
+  await writeAt(200 * MIB, randomBytes(5 * MIB));
+  await keep('three');
+  assert.deepEqual(await names(states), ['three']);
+  await states.copyTo('three', join(folder, 'three'));
+});
+
+test('a save that fails leaves no state and none of its pieces; the one of that name before it stays', async () => {
+  const kept = join(folder, 'kept');
+  const states = new CheckpointStore(kept);
+  await states.keep('etcd', {}, running());
+  const before = await diskUse([kept]);
+  await writeAt(50 * MIB, randomBytes(65536));
+  const full = async (copy: () => Promise<void>) => {
+    await copy();
+    throw new Error('no space left');
+  };
+  await assert.rejects(states.keep('etcd', {}, running(full)), /no space left/);
+  assert.equal(await diskUse([kept]), before);
+  assert.deepEqual(await names(states), ['etcd']);
+});
+
+test('a save ends before the disk is full, and says so', async () => {
+  const states = new CheckpointStore(join(folder, 'kept'), 2 ** 40, Number.MAX_SAFE_INTEGER);
+  await assert.rejects(states.keep('etcd', {}, running()), /is almost full/);
+  assert.deepEqual(await names(states), []);
+});
+
+test('programs that a state shares with the folder that it is of count, once for all states', async () => {
+  const states = new CheckpointStore(join(folder, 'kept'), 5 * MIB);
+  await writeFile(join(root, 'mirror', 'large'), randomBytes(3 * MIB));
+  for (const name of ['one', 'two']) await states.keep(name, {}, running());
+  assert.deepEqual(await names(states), ['two', 'one']);
+  await rm(join(root, 'mirror', 'large'));
+  await writeFile(join(root, 'mirror', 'large'), randomBytes(3 * MIB));
+  await states.keep('three', {}, running());
+  assert.deepEqual(await names(states), ['three']);
+});
+
+test('a damaged piece is never taken for a good one', async () => {
+  const kept = join(folder, 'kept');
+  const states = new CheckpointStore(kept);
+  await states.keep('etcd', {}, running());
+  const [piece] = (await readdir(join(kept, '.blocks'))).filter(name => !name.startsWith('.'));
+  await writeFile(join(kept, '.blocks', piece!), 'x');
+  await assert.rejects(states.copyTo('etcd', join(folder, 'back')));
+});
+
+test('a save that is interrupted holds no machine still, and the state of before stays', async () => {
+  const states = new CheckpointStore(join(folder, 'kept'));
+  await states.keep('etcd', { from: 'before' }, running());
+  const never = () => assert.fail('the machines were held still');
+  const signal = AbortSignal.abort(new Error('interrupted'));
+  await assert.rejects(states.keep('etcd', {}, running(never), signal), /^Error: interrupted$/);
+  assert.deepEqual(await states.list(), [{ name: 'etcd', about: { from: 'before' } }]);
+  await states.copyTo('etcd', join(folder, 'back'));
+  assert.equal(await readFile(join(folder, 'back', 'pki', 'key'), 'utf8'), 'secret');
+});

@@ -1,0 +1,67 @@
+/** `kfs accept`: takes what is stale as it is, without running it; on the page, the button *Accept as it is*. */
+import type { Command } from 'commander';
+import { KfsError } from '../../../base/errors.ts';
+import { assertKnown, openRunner } from '../../cluster/open.ts';
+import type { Cell } from '../../events.ts';
+import type { Runner } from '../../run/runner.ts';
+import { globals } from '../context.ts';
+import { assertMachines, sortWords } from '../machine-words.ts';
+import { select } from './status.ts';
+
+const HELP = `
+A finished step becomes stale when its text or a value that it uses changes, or
+when a step that it depends on runs again. If the change doesn't matter on your
+machine, accept the step: it counts as done with the new text. This is the right
+choice above all if running the step again would destroy something.
+
+The exit code is 0 if the command accepted a step, and 1 if no step was stale.
+
+Examples:
+  kfs status one-machine/ceph --reasons    show why steps are stale
+  kfs accept ceph-osd                      accept it on all machines
+  kfs accept ceph-osd --on n2              accept it on n2 only`;
+
+export function register(program: Command): void {
+  program
+    .command('accept')
+    .description('accept stale steps without running them')
+    .argument('[what...]', 'steps, pages, chapters, or parts (at least one)')
+    .option('--on <machine...>', 'only on these machines (or workstation)')
+    .addHelpText('after', HELP)
+    .action(async (words: string[], flags: { on?: string[] }, command: Command) => {
+      const runner = await openRunner(globals(command));
+      try {
+        const known = { manifest: runner.manifest(), plan: runner.plan() };
+        const { what, on } = sortWords(known, { what: words, on: flags.on });
+        assertNamed(what);
+        assertKnown(known.manifest, what);
+        assertMachines(known, on ?? []);
+        const named = select(runner.manifest(), runner.cells(), what);
+        const asked = named.filter(({ subject }) => on === undefined || on.includes(subject));
+        const accepted = asked.filter(cell => acceptStale(runner, cell));
+        if (accepted.length === 0)
+          process.stderr.write('none of these steps is stale, so there is nothing to accept\n');
+        process.exitCode = accepted.length > 0 ? 0 : 1;
+      } finally {
+        await runner.close();
+      }
+    });
+}
+
+/** Nothing means everything elsewhere; here it would take back what nobody has looked at. */
+function assertNamed(what: string[]): void {
+  if (what.length > 0) return;
+  throw new KfsError('usage', 'the command needs the name of something to accept', {
+    next: 'name a step, a page, a chapter, or a part (`kfs status --reasons` shows which steps are stale)',
+  });
+}
+
+/** Looks again first: what stood on something stale may have ceased to be, since that was accepted. */
+function acceptStale(runner: Runner, { step: id, subject }: Cell): boolean {
+  const cell = runner.cell(id, subject);
+  const step = runner.manifest().steps.find(each => each.id === id);
+  if (!step || cell?.status !== 'stale') return false;
+  runner.accept(id, subject, step.digest);
+  process.stdout.write(`accepted ${id} on ${subject} (${cell.reason})\n`);
+  return true;
+}

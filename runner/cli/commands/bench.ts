@@ -1,0 +1,33 @@
+/** `kfs bench`, which is `npm run bench`: each benchmark prints ratios against a peer run in the same minute. */
+import { globSync } from 'node:fs';
+import type { Command } from 'commander';
+import { runCommand, tool } from '../../../e2e/harness/suite.ts';
+import { CHECKOUT } from '../../state.ts';
+import { paint } from '../context.ts';
+import { EXIT } from '../exit.ts';
+import { interruptible } from '../terminal/foreground.ts';
+
+export function register(program: Command): void {
+  program
+    .command('bench')
+    .description('run the benchmarks (npm run bench)')
+    .argument('[name...]', 'only benchmarks whose path contains one of these texts')
+    .action(async (names: string[]) => {
+      const signal = interruptible();
+      let failed = 0;
+      for (const file of benchmarks(names)) {
+        process.stdout.write(`\n${paint('bold', file)}\n`);
+        if ((await runCommand(tool('node'), [file], signal)) !== 0) failed++;
+        if (signal.aborted) break;
+      }
+      process.exitCode = signal.aborted ? EXIT.interrupted : failed > 0 ? EXIT.failed : EXIT.ok;
+    });
+}
+
+function benchmarks(names: string[]): string[] {
+  const files = globSync(['{runner,lab,software,components,e2e}/**/{bench,*.bench}.ts'], {
+    cwd: CHECKOUT,
+  }).sort();
+  const benches = files.filter(file => file !== 'runner/cli/commands/bench.ts');
+  return names.length === 0 ? benches : benches.filter(file => names.some(name => file.includes(name)));
+}

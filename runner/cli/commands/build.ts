@@ -1,0 +1,75 @@
+/** `kfs build`: the book as a static site, for any base path, readable with no runner behind it; or as a PDF. */
+import { join, resolve } from 'node:path';
+import { type Command, Option } from 'commander';
+import { type BuildOptions, buildSite } from '../../publish/build-site.ts';
+import { CHECKOUT, INSTALLED } from '../../state.ts';
+import { globals, paint } from '../context.ts';
+import { interruptible } from '../terminal/interruptible.ts';
+
+interface Flags {
+  base: string;
+  out: string;
+  pdf?: string | true;
+  paper: string;
+  quiet: boolean;
+}
+
+export function register(program: Command): void {
+  program
+    .command('build')
+    .summary('write the book as a static site or a PDF')
+    .description('write the book as a static site, which any file server can serve, or as a PDF')
+    .option('--base <path>', 'path under which the site will be served, for example /book/', '/')
+    .option(
+      '--out <folder>',
+      'folder for the site; replaces a site that is already there',
+      INSTALLED ? resolve('dist') : join(CHECKOUT, 'dist'),
+    )
+    .addOption(
+      new Option(
+        '--pdf [file]',
+        "write a PDF instead of the site (default: named after the book's title, in the current directory)",
+      ).conflicts(['base', 'out']),
+    )
+    .addOption(new Option('--paper <size>', 'paper of the PDF').choices(['a4', 'letter']).default('a4'))
+    .option('--quiet', 'print only errors', false)
+    .addHelpText('after', HELP)
+    .action(async (flags: Flags, command: Command) => {
+      const { book, json } = globals(command);
+      const started = performance.now();
+      const log = flags.quiet || json ? undefined : (text: string) => void process.stderr.write(text);
+      const written = await interruptible(signal => write(book, flags, signal, log));
+      const seconds = ((performance.now() - started) / 1000).toFixed(1);
+      if (json) console.log(JSON.stringify({ ...written, seconds: Number(seconds) }));
+      else if (!flags.quiet) console.log(`${paint('green', 'built')} ${written.out} in ${seconds} s`);
+    });
+}
+
+const HELP = `
+The site is complete without a runner: readers can copy the steps from it. To
+run the steps from the page, they use kfs start.
+
+A PDF takes a few minutes. It needs the Debian packages chromium and
+poppler-utils. kfs installs them if that needs no password.
+
+  kfs build                              dist/, for the root of a host
+  kfs build --base /book/ --out site     site/, for https://example.org/book/
+  kfs build --pdf                        kubernetes-from-scratch.pdf
+  kfs build --pdf book.pdf --paper letter
+  kfs build --book ~/my-book             a book of your own`;
+
+/** What was written, as `--json` tells it. */
+async function write(
+  book: string,
+  { base, out, pdf, paper }: Flags,
+  signal: AbortSignal,
+  log: BuildOptions['log'],
+): Promise<{ out: string; base?: string; pages?: number }> {
+  if (pdf) {
+    const { printBook } = await import('../../publish/pdf/print.ts');
+    const file = pdf === true ? undefined : pdf;
+    return printBook({ book, paper, file, signal, say: text => log?.(`${text}\n`) });
+  }
+  await buildSite({ book, base, out, signal, log });
+  return { out: resolve(out), base };
+}

@@ -1,0 +1,92 @@
+/** `kfs export`: a chapter as one script a machine, for a person with no runner. */
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join, relative, resolve } from 'node:path';
+import type { Command } from 'commander';
+import { KfsError } from '../../../base/errors.ts';
+import type { Chapter, Manifest, Step } from '../../book/manifest.ts';
+import { environmentFor } from '../../plan/environment.ts';
+import { loadPlanIfAny } from '../../plan/load.ts';
+import { ofLab } from '../../plan/plan.ts';
+import { exportChapter } from '../../publish/export/script.ts';
+import { subjectsOfStep } from '../../run/subjects.ts';
+import { BOOK_FOLDER } from '../../state.ts';
+import { type Globals, globals } from '../context.ts';
+
+const HELP = `
+Each script needs no other file. It contains the chapter's steps for one
+machine, exactly as in the book, and the values from the plan. Copy the script
+to its machine, and run it with bash.
+
+The script prints each heading, skips steps whose check already passes, and
+stops at the first failure. It asks before a step destroys something. If another
+machine or a person must do something first, the script waits.
+
+  kfs export                               write all chapters to .kfs/export
+  kfs export one-machine/etcd --out etcd   write one chapter, to
+                                           etcd/one-machine-etcd/MACHINE.sh`;
+
+export function register(program: Command): void {
+  program
+    .command('export')
+    .description('write a chapter as scripts, one for each machine, that work without the runner')
+    .argument('[chapter]', 'a chapter, such as one-machine/etcd (default: all chapters)')
+    .option('--out <dir>', 'directory for the scripts (default: export in the state directory)')
+    .addHelpText('after', HELP)
+    .action(async (chapter: string | undefined, flags: { out?: string }, command: Command) => {
+      const all = globals(command);
+      await exportBook(chapter, resolve(flags.out ?? join(all.paths.root, 'export')), all);
+    });
+}
+
+async function exportBook(
+  wanted: string | undefined,
+  out: string,
+  { book, paths, json }: Globals,
+): Promise<void> {
+  const { compileBook } = await import('../../book/compile.ts');
+  const manifest = await compileBook(book);
+  const plan = loadPlanIfAny(paths.plan);
+  const source = {
+    steps: manifest.steps.filter(step => !step.labOnly || ofLab(plan)),
+    subjectsOf: (step: Step): string[] => subjectsOfStep(step, plan),
+    environment: ({ on }: { on: string }, subject: string) =>
+      environmentFor(plan, paths, subject, {
+        checkout: BOOK_FOLDER,
+        on: on === 'workstation' ? 'workstation' : 'machine',
+      }),
+  };
+  const written: string[] = [];
+  for (const chapter of chaptersOf(manifest, wanted))
+    for (const [host, script] of exportChapter({ chapter, ...source })) {
+      const file = join(out, chapter.slug.replaceAll('/', '-'), `${host}.sh`);
+      await mkdir(join(file, '..'), { recursive: true });
+      await writeFile(file, script, { mode: 0o755 });
+      written.push(file);
+    }
+  report(written, plan !== null, json);
+}
+
+function chaptersOf(manifest: Manifest, wanted: string | undefined): Chapter[] {
+  if (wanted === undefined) return manifest.chapters;
+  const slug = wanted.replace(/^\/|\/$/g, '');
+  const pages = manifest.chapters.flatMap(one => one.pages.map(page => ({ ...one, ...page, pages: [page] })));
+  const isWanted = (one: Chapter): boolean => one.slug === slug || one.slug.split('/').at(-1) === slug;
+  const found = manifest.chapters.find(isWanted) ?? pages.find(isWanted);
+  if (found) return [found];
+  const next = `name one of these: ${manifest.chapters.map(one => one.slug).join(', ')}`;
+  throw new KfsError('usage', `the book has no chapter ${wanted}`, { next });
+}
+
+function report(files: string[], hasPlan: boolean, json: boolean): void {
+  if (json) {
+    process.stdout.write(`${JSON.stringify({ files })}\n`);
+    return;
+  }
+  for (const file of files) process.stdout.write(`${relative(process.cwd(), file)}\n`);
+  if (files.length === 0)
+    process.stderr.write('kfs export: this chapter has no step for any machine of the plan\n');
+  if (!hasPlan)
+    process.stderr.write(
+      'kfs export: there is no plan, so only the steps for the workstation were exported (create a plan: kfs plan init)\n',
+    );
+}

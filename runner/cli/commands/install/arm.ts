@@ -1,0 +1,177 @@
+/** `kfs install`, and its commands `arm`, `disarm`, `welcome`, and `status`. Wired by runner/cli/commands/install.ts. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Command, InvalidArgumentError } from 'commander';
+import { parseDuration } from '../../../../base/duration.ts';
+import { KfsError } from '../../../../base/errors.ts';
+import { IMAGE_PATH } from '../../../../software/os-image/place.ts';
+import { Postponed } from '../../../cluster/join/postponed.ts';
+import type { Arming, InstallMachine } from '../../../install/arming.ts';
+import { folderOf } from '../../../install/folder.ts';
+import { describeRequest, Requests } from '../../../install/requests.ts';
+import { handTerminal } from '../../terminal/foreground.ts';
+import { armings, type Context, type InstallContext, welcomes } from './context.ts';
+import { registerServing } from './serve.ts';
+
+/** Returns the command, for what belongs to it and needs the book. */
+export function register(program: Command, context: Context): Command {
+  const install = program
+    .command('install')
+    .description('install machines over the network, each only once after you arm it');
+  registerArming(install, context);
+  registerWelcome(install, context);
+  registerStatus(install, context);
+  registerServing(install, context);
+  return install;
+}
+
+/** Does the work here, or where the plan and the keys are now. */
+async function whereThePlanIs(
+  command: Command,
+  where: InstallContext,
+  work: () => Promise<void>,
+): Promise<void> {
+  const there = await where.commandInCluster(wordsOf(command));
+  await (there ? handTerminal(there) : work());
+}
+
+/** A subcommand as it was typed. */
+function wordsOf(command: Command): string[] {
+  const options = command.options.flatMap(option => {
+    const name = option.attributeName();
+    if (command.getOptionValueSource(name) !== 'cli') return [];
+    const value: unknown = command.getOptionValue(name);
+    return value === true ? [option.long!] : [option.long!, String(value)];
+  });
+  return [command.name(), ...command.args, ...options];
+}
+
+function machineOf({ machines }: InstallContext, name: string): InstallMachine {
+  const machine = machines.find(candidate => candidate.name === name);
+  if (machine) return machine;
+  throw new KfsError('usage', `the plan has no machine ${name}`, {
+    next: `use one of these: ${machines.map(each => each.name).join(', ')}`,
+  });
+}
+
+function registerArming(install: Command, context: Context): void {
+  install
+    .command('arm <machine>')
+    .description('allow a machine to be installed once, which overwrites its system disk')
+    .option('--minutes <n>', 'how long the machine stays armed', minutes, 60)
+    .option(
+      '--join',
+      "then run the book's steps on it, which overwrites its data disks, too (kfs start or kfs install join must be running)",
+    )
+    .action(async (name: string, flags: { minutes: number; join?: boolean }, command: Command) => {
+      const where = context(command);
+      await whereThePlanIs(command, where, async () => {
+        const machine = machineOf(where, name);
+        await makeReady(where, machine);
+        const until = new Date(Date.now() + flags.minutes * 60_000);
+        const arming = await armings(where).arm(machine, until, flags.join);
+        const told = `${name} is armed for ${flags.minutes} minutes. If it starts over the network in this time, the installer overwrites ${machine.disk}.`;
+        print(where.json, arming, [told]);
+      });
+    });
+  install
+    .command('disarm <machine>')
+    .description('no longer allow the machine to be installed')
+    .action(async (name: string, _flags: object, command: Command) => {
+      const where = context(command);
+      await whereThePlanIs(command, where, () => armings(where).disarm(machineOf(where, name)));
+    });
+}
+
+const MOST_MS = 24 * 3_600_000;
+
+function registerWelcome(install: Command, context: Context): void {
+  install
+    .command('welcome <count>')
+    .description(
+      "let so many machines that the plan doesn't have join it, each with an empty disk (0: no more)",
+    )
+    .option('--for <duration>', 'how long they may come, such as 30m or 1h', '1h')
+    .action(async (text: string, flags: { for: string }, command: Command) => {
+      const where = context(command);
+      const count = /^\d{1,2}$/.test(text) ? Number(text) : undefined;
+      if (count === undefined)
+        throw new KfsError('usage', `\`${text}\` isn't a number of machines`, { next: 'write 0 to 99' });
+      const time = parseDuration(flags.for);
+      if (!time || time > MOST_MS)
+        throw new KfsError('usage', `\`${flags.for}\` isn't a time up to a day`, { next: 'write --for 1h' });
+      await whereThePlanIs(command, where, async () => {
+        const welcome = await welcomes(where).begin(count, new Date(Date.now() + time));
+        const told =
+          count === 0
+            ? 'unknown machines may no longer join'
+            : `${count === 1 ? 'one unknown machine' : `${count} unknown machines`} may join the plan by starting from the network, until ${welcome.until}. Only empty disks are used. kfs install serve --boot must be running.`;
+        print(where.json, welcome, [told]);
+      });
+    });
+}
+
+const minutes = (text: string): number => {
+  const value = Number(text);
+  if (Number.isInteger(value) && value >= 1 && value <= 1440) return value;
+  throw new InvalidArgumentError('Write a whole number from 1 to 1440 (a day).');
+};
+
+/** What is missing is said here, and not to a machine that stands in the cellar. A new machine has no config yet. */
+async function makeReady(
+  { configs, mirror, enrollment, json }: InstallContext,
+  machine: InstallMachine,
+): Promise<void> {
+  const { name } = machine;
+  if (!existsSync(join(mirror.folder, IMAGE_PATH, 'os.raw.zst'))) {
+    throw new KfsError('image-failed', "the mirror doesn't contain the operating system's image", {
+      next: 'kfs image build',
+    });
+  }
+  const config = join(configs, `${name}.ign`);
+  if (existsSync(config) && !enrollment.isOutdated(machine)) return;
+  if (!json) process.stdout.write(`creating the config of ${name}\n`);
+  await enrollment.prepare(name);
+  if (!existsSync(config)) {
+    throw new KfsError('image-failed', `${name} has no config in ${configs}`, {
+      next: 'create the config: kfs run --to os-config',
+    });
+  }
+}
+
+function registerStatus(install: Command, context: Context): void {
+  install
+    .command('status')
+    .description('list machines that are armed or have their config, and all requests')
+    .action(async (_flags: object, command: Command) => {
+      const where = context(command);
+      await whereThePlanIs(command, where, () => printStatus(where));
+    });
+}
+
+async function printStatus(where: InstallContext): Promise<void> {
+  const all = armings(where);
+  const machines = await Promise.all(
+    where.machines.map(async machine => ({ ...machine, ...(await all.of(machine)) })),
+  );
+  const welcome = await welcomes(where).now();
+  const requests = await new Requests(folderOf(where.configs)).all();
+  const lines = machines.map(({ name, mac, armed, handed }) => {
+    const state = armed ? `armed until ${armed.until}` : handed ? progressOf(handed) : 'not armed';
+    return `${name}  ${mac}  ${state}`;
+  });
+  if (welcome.left > 0) lines.push(`${welcome.left} unknown machines may join until ${welcome.until}`);
+  const postponed = await new Postponed(folderOf(where.configs)).of(machines.map(({ name }) => name));
+  for (const { step, subject } of postponed)
+    lines.push(`${step} runs on ${subject} when that machine is back`);
+  print(where.json, { machines, welcome, requests, postponed }, [...lines, ...requests.map(describeRequest)]);
+}
+
+function progressOf({ joins }: Arming): string {
+  if (joins === undefined) return 'has received its config';
+  return joins ? 'has received its config, and is joining' : 'has joined the cluster';
+}
+
+function print(json: boolean, value: unknown, lines: string[]): void {
+  process.stdout.write(json ? `${JSON.stringify(value)}\n` : lines.map(line => `${line}\n`).join(''));
+}

@@ -1,0 +1,33 @@
+/** What the commands of `kfs install` know of the plan and of the state directory. */
+import type { Command } from 'commander';
+import type { Report } from '../../../../software/builder/cache.ts';
+import { Armings, type InstallMachine } from '../../../install/arming.ts';
+import { folderOf } from '../../../install/folder.ts';
+import type { Enrollment } from '../../../install/welcome/describer.ts';
+import { Welcomes } from '../../../install/welcome/welcome.ts';
+
+export interface InstallContext {
+  json: boolean;
+  /** Folder of the machines' configs, `<machine>.ign`; ours are made beside them. */
+  configs: string;
+  mirror: { folder: string; url: string };
+  tls: { certificate: string; key: string; ca: string };
+  /** The workstation's address in the machines' network. */
+  workstation: string;
+  /** CIDR of the machines' network. */
+  subnet: string;
+  report: Report;
+  machines: InstallMachine[];
+  enrollment: Enrollment;
+  /** The command to be run instead of this one where the machines' network is not this computer's: in a lab. */
+  commandInLab(): Promise<string[] | undefined>;
+  /** The command that does the same with the plan and the keys, while somebody else has them. */
+  commandInCluster(words: string[]): Promise<string[] | undefined>;
+  /** Resolves when somebody else installs the machines from now on, with who does. */
+  replaced(signal: AbortSignal): Promise<string>;
+}
+export type Context = (command: Command) => InstallContext;
+
+export const armings = ({ configs, enrollment }: InstallContext): Armings =>
+  new Armings(folderOf(configs), enrollment.machines);
+export const welcomes = ({ configs }: InstallContext): Welcomes => new Welcomes(folderOf(configs));

@@ -1,0 +1,60 @@
+/** `kfs lint`: what is wrong with the book, each with its line and how to mend it. */
+import { join, relative } from 'node:path';
+import type { Command } from 'commander';
+import { type Finding, formatFinding } from '../../book/finding.ts';
+import { VARIABLES } from '../../plan/variables.ts';
+import { type Globals, globals, paint } from '../context.ts';
+import { EXIT } from '../exit.ts';
+
+const HELP = `
+The command prints a line for each problem that it finds:
+  file:line:column: what; why; how to fix it [rule]
+
+It checks:
+  the format   ids, attributes, roles, needs, one check for each step and event
+  the shell    bash -n, shellcheck, spaces and tabs, CR LF, exit and set, the
+               plan's variables
+  the content  secrets that a step would print, files not written in the book's
+               usual form, scripts that the page doesn't show
+  the text     links, anchors, headings, title and description
+
+Exit codes:
+  0    there are no problems
+  1    there is at least one problem
+
+  kfs lint                        check this book
+  kfs lint --book ~/my-book       check another book
+  kfs lint --json | jq '.findings[].rule'`;
+
+export function register(program: Command): void {
+  program
+    .command('lint')
+    .description('check the text of the book for mistakes')
+    .addHelpText('after', HELP)
+    .action(async (_flags: unknown, command: Command) => lint(globals(command)));
+}
+
+async function lint({ book, json }: Globals): Promise<void> {
+  const { lintBook } = await import('../../book/lint.ts');
+  const result = await lintBook(book, { variables: VARIABLES });
+  const findings = result.findings.map(finding => withPathFromHere(finding, book));
+  if (findings.length > 0) process.exitCode = EXIT.failed;
+  if (json) {
+    process.stdout.write(`${JSON.stringify({ ...result, findings })}\n`);
+    return;
+  }
+  for (const notice of result.notices) process.stderr.write(`kfs lint: ${notice}\n`);
+  for (const finding of findings) process.stdout.write(`${formatFinding(finding)}\n`);
+  const of = `${count(result.chapters, 'chapter')}, ${count(result.steps, 'step')}`;
+  const verdict =
+    findings.length === 0 ? paint('green', 'no problems') : paint('red', count(findings.length, 'finding'));
+  process.stdout.write(`${of}: ${verdict}\n`);
+}
+
+/** As a terminal or an editor can open it. */
+function withPathFromHere(finding: Finding, book: string): Finding {
+  const path = relative(process.cwd(), join(book, finding.place.file));
+  return { ...finding, place: { ...finding.place, file: path } };
+}
+
+const count = (number: number, word: string): string => `${number} ${word}${number === 1 ? '' : 's'}`;

@@ -1,0 +1,163 @@
+/** `kfs pki`: makes, shows, renews, saves and restores the roots of trust; what makes them is loaded only then. */
+import { relative } from 'node:path';
+import type { Command } from 'commander';
+import { KfsError } from '../../../base/errors.ts';
+import { PARTS, type Part } from '../../pki/entry.ts';
+import type { Change, Options } from '../../pki/init.ts';
+import type { CertificateSummary } from '../../pki/summary.ts';
+import { loadPlan } from '../../plan/load.ts';
+import { globals, paint } from '../context.ts';
+import { askPassphrase } from './pki/passphrase.ts';
+
+const PARTS_HELP = `
+Parts: ${PARTS.join(' ')}
+
+The command leaves everything that is already right as it is, so you can run it
+as often as you like.`;
+
+const PASSPHRASE_HELP = `
+The passphrase comes from --passphrase-file. Without this option, the command
+asks for it on the terminal, or reads it from standard input if there's no
+terminal.`;
+
+export function register(program: Command): void {
+  const pki = program.command('pki').description('create, renew, back up, and restore keys and certificates');
+  registerMaking(pki);
+  registerShowing(pki);
+  registerSaving(pki);
+}
+
+function registerMaking(pki: Command): void {
+  const making = (name: string, description: string, due: boolean) =>
+    pki
+      .command(name)
+      .description(description)
+      .argument('[part...]', 'only these parts (default: all)')
+      .option('--machine <name>', 'only the files for this machine')
+      .addHelpText('after', PARTS_HELP)
+      .action((parts: string[], flags: MakeFlags, command: Command) => make(command, parts, flags, due));
+  making(
+    'init',
+    "create missing keys and certificates, and replace certificates that don't match the plan",
+    false,
+  );
+  making(
+    'renew',
+    'like init, and also replace certificates that have less than a third of their lifetime left (the keys stay)',
+    true,
+  );
+}
+
+interface MakeFlags {
+  machine?: string;
+}
+
+async function make(command: Command, parts: string[], flags: MakeFlags, due: boolean): Promise<void> {
+  const context = globals(command);
+  const { paths, json } = context;
+  const plan = loadPlan(paths.plan);
+  const options: Options = { due };
+  if (parts.length > 0) options.parts = parts.map(knownPart);
+  if (flags.machine)
+    options.machine = known(
+      flags.machine,
+      plan.machines.map(({ name }) => name),
+    );
+  const { init } = await import('../../pki/init.ts');
+  const changes = init(plan, paths, options);
+  print(json, changes, toldChanges(changes));
+  if (!due || json) return;
+  const { adviceAfterRenewal } = await import('../../cluster/renew.ts');
+  process.stdout.write(await adviceAfterRenewal(context, plan, changes));
+}
+
+const knownPart = (name: string): Part => known(name, [...PARTS]) as Part;
+
+function known(name: string, names: string[]): string {
+  if (names.includes(name)) return name;
+  throw new KfsError('usage', `\`${name}\` doesn't exist`, {
+    next: `name one of these: ${names.join(', ')}`,
+  });
+}
+
+function toldChanges(changes: Change[]): string {
+  if (changes.length === 0) return 'nothing to do: all files exist and match the plan\n';
+  return changes.map(({ file, why }) => `${file}  ${paint('dim', why)}\n`).join('');
+}
+
+function registerShowing(pki: Command): void {
+  pki
+    .command('show')
+    .description('list all certificates with their owner, purpose, and remaining days')
+    .addHelpText(
+      'after',
+      "\nThe exit code is 1 if a certificate is due for renewal, has expired, or can't be\nread.",
+    )
+    .action(async (_flags: object, command: Command) => {
+      const { paths, json } = globals(command);
+      const { inventory } = await import('../../pki/inventory.ts');
+      const certificates = inventory(paths.pki);
+      print(json, certificates, toldCertificates(certificates));
+      process.exitCode = certificates.some(({ due }) => due) ? 1 : 0;
+    });
+}
+
+function toldCertificates(certificates: CertificateSummary[]): string {
+  if (certificates.length === 0) return 'there are no certificates yet: create them with `kfs pki init`\n';
+  const width = Math.max(...certificates.map(({ file }) => file.length));
+  return certificates
+    .map(certificate => `${certificate.file.padEnd(width)}  ${state(certificate)}\n`)
+    .join('');
+}
+
+function state({ problem, daysLeft, due, subject, usages, names }: CertificateSummary): string {
+  if (problem) return paint('red', `can't be read: ${problem}`);
+  const days = `${daysLeft} days`.padStart(10);
+  const about = [subject, usages.join('+') || 'any purpose', names.join(' ')].filter(Boolean).join(' · ');
+  return `${due ? paint(daysLeft < 0 ? 'red' : 'yellow', days) : days}  ${about}`;
+}
+
+interface PassphraseFlags {
+  passphraseFile?: string;
+}
+
+function registerSaving(pki: Command): void {
+  const option = ['--passphrase-file <file>', 'file whose first line is the passphrase'] as const;
+  pki
+    .command('backup')
+    .description('save everything in one encrypted file, which any OpenSSL can open')
+    .argument('<file>')
+    .option(...option)
+    .addHelpText('after', `${PASSPHRASE_HELP} Only the first backup needs it.`)
+    .action(async (file: string, flags: PassphraseFlags, command: Command) => {
+      const { paths, json } = globals(command);
+      const { backup } = await import('../../pki/backup.ts');
+      const title = await backup(paths, file, () => askPassphrase(flags.passphraseFile, true));
+      print(json, { file, title }, `${file}  ${title}\n`);
+    });
+  pki
+    .command('restore')
+    .description('restore a backup if there are no keys yet, or only some of its files')
+    .argument('<file>')
+    .option(...option)
+    .option(
+      '--only <path...>',
+      'only these files, with their paths in the PKI directory, such as root/ca.key',
+    )
+    .addHelpText('after', PASSPHRASE_HELP)
+    .action(async (file: string, flags: PassphraseFlags & { only?: string[] }, command: Command) => {
+      const { paths, json } = globals(command);
+      const ask = () => askPassphrase(flags.passphraseFile, false);
+      const { restore } = await import('../../pki/backup.ts');
+      const written = await restore(paths, file, flags.only ?? [], ask);
+      print(
+        json,
+        written,
+        `${written.length} files restored below ${relative(process.cwd(), paths.root) || '.'}\n`,
+      );
+    });
+}
+
+function print(json: boolean, data: unknown, text: string): void {
+  process.stdout.write(json ? `${JSON.stringify(data, null, 2)}\n` : text);
+}

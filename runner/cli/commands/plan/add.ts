@@ -1,0 +1,45 @@
+/** `kfs plan add`: puts machines into the plan, and asks only for what cannot be known. */
+import type { Command } from 'commander';
+import { KfsError } from '../../../../base/errors.ts';
+import { addToPlan } from '../../../cluster/join/add-to-plan.ts';
+import { parseMachine } from '../../../plan/answers.ts';
+import { loadPlan } from '../../../plan/load.ts';
+import { ofLab } from '../../../plan/plan.ts';
+import { globals } from '../../context.ts';
+
+const HELP = `
+For a real machine, give the MAC address of its network card. Everything else follows from the machines in your plan:
+the next name, the next free address, the same disks. Three machines get the roles etcd and control, and further ones
+don't. Change what you like in the plan, or say it here with the keys of \`kfs plan init --machine\`.
+
+  kfs plan add mac=52:54:00:00:00:02 mac=52:54:00:00:00:03
+  kfs plan add mac=52:54:00:00:00:04,disk=/dev/nvme0n1,data=/dev/sda+/dev/sdb
+  kfs plan add 2                                 two more machines in the lab`;
+
+export function registerAdd(parent: Command): void {
+  parent
+    .command('add')
+    .description('add machines to the plan')
+    .argument('<machine...>', 'keys of each machine, or how many in the lab')
+    .addHelpText('after', HELP)
+    .action((words: string[], _flags: object, command: Command) => {
+      const { paths, json } = globals(command);
+      const plan = loadPlan(paths.plan);
+      const joining = addToPlan(
+        paths,
+        words.flatMap(word => meant(word, ofLab(plan))),
+      );
+      if (json) process.stdout.write(`${JSON.stringify(joining)}\n`);
+      else
+        for (const { name, address, roles } of joining)
+          process.stdout.write(`added ${name}, ${address}: ${roles.join(', ')}\n`);
+    });
+}
+
+function meant(word: string, lab: boolean): Parameters<typeof addToPlan>[1] {
+  if (!/^\d+$/.test(word)) return [parseMachine(word)];
+  if (lab && Number(word) > 0 && Number(word) < 50) return Array.from({ length: Number(word) }, () => ({}));
+  throw new KfsError('usage', `\`${word}\` says nothing of a machine`, {
+    next: lab ? 'add 1 to 49 machines' : 'write its MAC address: kfs plan add mac=52:54:00:00:00:02',
+  });
+}

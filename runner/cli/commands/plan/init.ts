@@ -1,0 +1,155 @@
+/** `kfs plan init`: asks for what it was not told, and writes the plan. */
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { type Command, InvalidArgumentError } from 'commander';
+import { KfsError } from '../../../../base/errors.ts';
+import { type Answers, flagOf, missingFlags, parseMachine, planFrom } from '../../../plan/answers.ts';
+import { composePlan, SCHEMA_FILE } from '../../../plan/compose.ts';
+import { PlanError, parsePlan } from '../../../plan/load.ts';
+import { renderState } from '../../../plan/render.ts';
+import { planJsonSchema, type WrittenPlan } from '../../../plan/schema.ts';
+import { writeWhole } from '../../../plan/write.ts';
+import { BOOK_FOLDER } from '../../../state.ts';
+import { type Globals, globals, paint } from '../../context.ts';
+
+const EXAMPLES = `
+Without a terminal, or with --no-ask, the command asks nothing, and you must add
+--subnet and --machine. If this computer has no address in that network, you
+must also add --workstation.
+
+  kfs plan init
+  kfs plan init --subnet 192.168.1.0/24 --workstation 192.168.1.10 --machine \\
+    mac=52:54:00:00:00:01,address=192.168.1.21,disk=/dev/sda,data=/dev/sdb
+
+--machine takes these keys, separated by commas:
+  name      the machine's name
+  mac       the MAC address of its network card
+  address   the IP address that the router gives it
+  disk      the system disk
+  contents  what the installer does if the disk isn't empty: keep or erase
+  data      data disks for Ceph, joined with +
+  roles     etcd, control, storage, and node, joined with +
+  power     who presses the power button: manual (you) or lab
+
+Without roles, the first machine gets all of them. Every other machine runs pods
+and gives its data disks to Ceph.`;
+
+const several = (value: string, before: string[] = []): string[] => [...before, value];
+
+export function registerInit(parent: Command): void {
+  parent
+    .command('init')
+    .description('write a plan from your answers on the terminal, or from options')
+    .option('--name <label>', "the cluster's name (default: home)")
+    .option('--domain <name>', 'DNS domain of the machines and the API (default: kfs.home.arpa)')
+    .option('--subnet <range>', 'the network that your router serves, such as 192.168.1.0/24')
+    .option('--router <address>', "the router's address (default: the first of the subnet)")
+    .option('--workstation <address>', "this computer's address in that network (default: looked up)")
+    .option('--dns <address>', 'a DNS server, repeatable (default: the router)', several)
+    .option('--time <host>', 'a time server, repeatable (default: the router)', several)
+    .option('--pods <range>', 'addresses for pods (default: 10.244.0.0/16)')
+    .option('--services <range>', 'addresses for Services (default: 10.96.0.0/16)')
+    .option('--api-name <name>', "the API's DNS name (default: api. followed by the domain)")
+    .option('--api-address <address>', "the API's address (default: a free one near the end of the subnet)")
+    .option('--mirror-port <port>', "the mirror's port on this computer (default: 8080)", wholeNumber)
+    .option('--ssh-user <name>', 'the login user on the machines (default: core)')
+    .option('--ssh-key <file>', 'your own private key (default: the book creates one)')
+    .option(
+      '--machine <keys>',
+      'a machine, repeatable (see below)',
+      (text: string, before: object[] = []) => [...before, parseMachine(text)],
+    )
+    .option('--no-ask', 'never ask, even on a terminal')
+    .addHelpText('after', EXAMPLES)
+    .action(async (flags: Answers & { ask: boolean }, command: Command) => {
+      const context = globals(command);
+      refuseToOverwrite(context.paths.plan);
+      const asking = flags.ask && process.stdin.isTTY && process.stdout.isTTY;
+      if (asking) await init(context, await askFor(flags), false);
+      else await init(context, complete(flags), true);
+    });
+}
+
+function wholeNumber(text: string): number {
+  if (!/^\d+$/.test(text)) throw new InvalidArgumentError('Write a whole number.');
+  return Number(text);
+}
+
+function refuseToOverwrite(file: string): void {
+  if (!existsSync(file)) return;
+  const text = readFileSync(file, 'utf8');
+  if (text.trim() === '') return;
+  const { plan } = parsePlan(text, file);
+  const ofLab = plan?.machines.every(({ power }) => power === 'lab');
+  throw new KfsError(
+    'refused',
+    `there is a plan already: ${file}${ofLab ? ", for the lab's machines" : ''}`,
+    {
+      next: ofLab
+        ? 'if you want to use your own machines, move the plan away, delete the lab with `kfs lab down --erase`, and start with `kfs start --no-lab` so that no new lab is prepared'
+        : 'edit the plan and check it with `kfs plan check`, or move it away first',
+    },
+  );
+}
+
+/** As `kfs plan init` does on a terminal. */
+export async function initByAsking(context: Globals): Promise<void> {
+  refuseToOverwrite(context.paths.plan);
+  await init(context, await askFor({}), false);
+}
+
+async function askFor(flags: Answers): Promise<Answers> {
+  const { ask } = await import('./questions.ts'); // the prompts are loaded only when something is asked
+  return ask(flags);
+}
+
+function complete(flags: Answers): Answers {
+  const missing = missingFlags(flags);
+  if (missing.length === 0) return flags;
+  throw new KfsError(
+    'usage',
+    `kfs can't ask questions without a terminal, and these answers are missing: ${missing.join('; ')}`,
+    {
+      next: 'add the options (`kfs plan init --help` has an example)',
+    },
+  );
+}
+
+/** `strict`: nothing is written when the answers make no plan. Else, so that no answer is lost, it is, and said. */
+async function init({ paths, json }: Globals, answers: Answers, strict: boolean): Promise<void> {
+  const written = planFrom(answers);
+  const text = composePlan(written);
+  const { plan, issues } = parsePlan(text, paths.plan);
+  if (!plan && strict) throw unusable(written, issues);
+  const schema = join(dirname(paths.plan), SCHEMA_FILE);
+  mkdirSync(dirname(paths.plan), { recursive: true, mode: 0o700 });
+  writeWhole(schema, `${JSON.stringify(planJsonSchema(), null, 2)}\n`, 0o644);
+  writeWhole(paths.plan, text, 0o644);
+  if (!plan) throw new PlanError(paths.plan, issues);
+  renderState(plan, paths, { checkout: BOOK_FOLDER });
+  if (json)
+    process.stdout.write(
+      `${JSON.stringify({ plan: paths.plan, schema, env: paths.env, sshConfig: paths.sshConfig })}\n`,
+    );
+  else process.stdout.write(done(paths.plan));
+}
+
+function unusable(written: WrittenPlan, issues: PlanError['issues']): KfsError {
+  const lines = issues.map(issue => `  ${flagOf(issue.path, written)}: ${issue.what}\n    → ${issue.next}`);
+  return new KfsError(
+    'usage',
+    `no plan was written, because these answers have problems\n${lines.join('\n')}`,
+    {
+      next: 'correct the options (`kfs plan init --help` explains them)',
+    },
+  );
+}
+
+const done = (
+  file: string,
+): string => `${paint('green', '✔')} wrote ${file}. Its comments explain every field.
+
+  kfs plan show     show the cluster
+  kfs plan check    check the plan after a change
+  kfs start         open the book
+`;

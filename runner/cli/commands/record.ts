@@ -1,0 +1,123 @@
+/** `kfs record accept FILE`: makes a recorded run the one that the pages show. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Command } from 'commander';
+import { KfsError } from '../../../base/errors.ts';
+import { describeHost, type RunRecord, recordOfJournal, recordSchema } from '../../publish/record-file.ts';
+import { type Globals, globals } from '../context.ts';
+import { reportFile } from '../terminal/report-file.ts';
+
+const HELP = `
+A record contains each step's digest, duration, and output, and describes the
+host on which the step ran. To show a new record in the pages:
+
+  kfs run --record /tmp/record.json       run the book, and write the record
+  kfs record write /tmp/record.json       or write the record of earlier runs
+  kfs record accept /tmp/record.json      put it into content/record.json
+
+Then commit content/record.json. Steps that are missing in FILE keep their older
+record. Steps that the book no longer has are removed from content/record.json.
+
+The slow suites of kfs test also write figures, such as the time until a new
+machine is ready. Accept their files in the same way.`;
+
+export function register(program: Command): void {
+  const record = program
+    .command('record')
+    .description('manage the recorded run, which the pages show beside each step');
+  record
+    .command('write')
+    .description("write a record of each step's latest run, from the journal")
+    .argument('<file>', 'the file to write')
+    .action(async (file: string, _flags: unknown, command: Command) => {
+      await write(file, globals(command));
+    });
+  record
+    .command('accept')
+    .description('make a file the record that the pages show')
+    .argument('<file>', 'a record from `kfs run --record` or `kfs record write`')
+    .addHelpText('after', HELP)
+    .action(async (file: string, _flags: unknown, command: Command) => {
+      await accept(file, globals(command).book);
+    });
+  record
+    .command('unit')
+    .description('measure how long a build of etcd takes here, the unit of the page "Times and sizes"')
+    .action(async (_flags: unknown, command: Command) => measureUnit(globals(command).book));
+}
+
+async function write(file: string, context: Globals): Promise<void> {
+  const save = reportFile(file);
+  const [{ openRunner }, { readJournal }] = await Promise.all([
+    import('../../cluster/open.ts'),
+    import('../../journal/read-journal.ts'),
+  ]);
+  const journal = readJournal(context.paths);
+  const events = [...journal.events()].map(({ event }) => event);
+  journal.close();
+  const runner = await openRunner(context);
+  try {
+    const record = recordOfJournal(runner, events);
+    save(`${JSON.stringify(record, null, 1)}\n`);
+    process.stdout.write(`${Object.keys(record.steps).length} steps written to ${file}\n`);
+  } finally {
+    await runner.close();
+  }
+}
+
+async function accept(file: string, book: string): Promise<void> {
+  const target = join(book, 'content', 'record.json');
+  const { compileBook } = await import('../../book/compile.ts');
+  const manifest = await compileBook(book);
+  const fresh = readRecord(file);
+  const older = tryRead(target);
+  const steps: RunRecord['steps'] = {};
+  let taken = 0;
+  for (const step of manifest.steps) {
+    const isTaken = fresh.steps[step.id]?.digest === step.digest;
+    const entry = entryOf(isTaken ? fresh : older, step.id);
+    if (entry) steps[step.id] = entry;
+    if (isTaken) taken++;
+  }
+  const { unit } = older ?? {};
+  const figures = (older?.figures ?? fresh.figures) && { ...older?.figures, ...fresh.figures };
+  writeRecord(target, { ...older, ...fresh, ...(unit && { unit }), ...(figures && { figures }), steps });
+  process.stdout.write(`${taken} of ${manifest.steps.length} steps recorded in ${target}\n`);
+  if (fresh.figures) process.stdout.write(`new figures: ${Object.keys(fresh.figures).join(', ')}\n`);
+}
+
+/** With its own date and host: those of the file's head become another run's. */
+function entryOf(record: RunRecord | undefined, step: string): RunRecord['steps'][string] | undefined {
+  const entry = record?.steps[step];
+  return entry && { recordedAt: record.recordedAt, host: record.host, ...entry };
+}
+
+/** From the compiler's cache of nothing, so that it is the same work each time; the modules are there already. */
+async function measureUnit(book: string): Promise<void> {
+  const target = join(book, 'content', 'record.json');
+  const older = readRecord(target);
+  const { etcdBuildTime } = await import('../../../software/etcd-time.ts');
+  const ms = await etcdBuildTime();
+  writeRecord(target, { ...older, unit: { ms, host: describeHost() } });
+  process.stdout.write(`one etcd build took ${(ms / 1000).toFixed(1)} s (written to ${target})\n`);
+}
+
+const writeRecord = (file: string, { steps, ...head }: RunRecord): void =>
+  writeFileSync(file, `${JSON.stringify({ ...head, steps }, null, 1)}\n`);
+
+function readRecord(file: string): RunRecord {
+  try {
+    return recordSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
+  } catch (cause) {
+    const next = 'name a file written by `kfs run --record` or `kfs record write`';
+    throw new KfsError('usage', `${file} isn't the record of a run`, { cause, next });
+  }
+}
+
+function tryRead(file: string): RunRecord | undefined {
+  try {
+    return readRecord(file);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,60 @@
+/** From the words of `kfs run` to what it runs. A command line that would run nothing by mistake is refused. */
+
+import { KfsError } from '../../../../base/errors.ts';
+import type { Step } from '../../../book/manifest.ts';
+import { assertKnown } from '../../../cluster/open.ts';
+import { chosenSteps } from '../../../run/chosen.ts';
+import type { Runner, Selection } from '../../../run/runner.ts';
+import { subjectsOfStep } from '../../../run/subjects.ts';
+import { assertMachines, sortWords, type Words } from '../../machine-words.ts';
+
+export interface Asked {
+  selection: Selection;
+  /** Machines on which steps that destroy may run. */
+  destroy?: string[];
+}
+
+export function selectionOf(
+  runner: Runner,
+  words: Words,
+  limits: Pick<Selection, 'from' | 'to' | 'stale'>,
+): Asked {
+  const known = { manifest: runner.manifest(), plan: runner.plan() };
+  const { what, on, destroy } = sortWords(known, words);
+  assertKnown(known.manifest, [...what, ...[limits.from, limits.to].filter(name => name !== undefined)]);
+  const selection: Selection = { what, ...limits, ...(on && { subjects: on }) };
+  const steps = chosenSteps(known.manifest, selection);
+  const planMayCome = steps.some(step => subjectsOfStep(step, null).length === 0);
+  // Only directly behind an option is a word surely a machine. A later one that nobody knows may be a mistyped step.
+  const mayCome = planMayCome ? [...(on?.slice(0, 1) ?? []), ...(destroy?.slice(0, 1) ?? [])] : [];
+  assertMachines(known, [...(on ?? []), ...(destroy ?? [])], mayCome);
+  if (!limits.stale && runner.preview(selection).length === 0) refuseNothing(runner, selection, steps);
+  return { selection, ...(destroy && { destroy }) };
+}
+
+/** A script would go on as if the steps were done. What has no step at all, and a role that nobody holds, is no mistake. */
+function refuseNothing(runner: Runner, { what, subjects }: Selection, steps: Step[]): void {
+  const plan = runner.plan();
+  if (steps.length > 0 && !plan) {
+    const next = 'create a plan with `kfs plan init`';
+    throw new KfsError('plan-missing', 'there is no plan, so there is no machine for these steps', { next });
+  }
+  const named = steps.find(({ id }) => what.includes(id));
+  if (!named) return;
+  if (named.several && plan && plan.machines.length < 2)
+    throw new KfsError('usage', `${named.id} is for a cluster of several machines, and the plan has one`, {
+      next: 'add a machine to the plan',
+    });
+  if (named.dhcp && plan && !plan.network.devices)
+    throw new KfsError('usage', `${named.id} is for a cluster that assigns the network's addresses`, {
+      next: 'add `network.devices` to the plan',
+    });
+  const its = subjectsOfStep(named, plan);
+  const wanted = subjects ? `not for ${subjects.join(', ')}` : `but the plan has no such machine`;
+  throw new KfsError('usage', `${named.id} is for ${its.join(', ') || named.for || named.on}, ${wanted}`, {
+    next:
+      its.length > 0
+        ? `write \`--on ${its.join(' ')}\`, or leave out --on`
+        : 'give a machine that role in the plan',
+  });
+}

@@ -1,0 +1,147 @@
+/** `kfs software build|verify|pin|status|outdated`. Wired by runner/cli/commands/software.ts. */
+import { existsSync } from 'node:fs';
+import { stat } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import type { Command } from 'commander';
+import { type Built, buildAll } from '../../../../software/build-all.ts';
+import { type Builder, ensureBuilder } from '../../../../software/builder/builder.ts';
+import type { Report } from '../../../../software/builder/cache.ts';
+import { choose } from '../../../../software/choose.ts';
+import { type Component, filesOf, loadComponents } from '../../../../software/component.ts';
+import { imagePath, isOptional, loadImages } from '../../../../software/image-list.ts';
+import { buildFolder } from '../../../../software/inputs.ts';
+import { fillMirror } from '../../../../software/mirror.ts';
+import {
+  assertPinnedImages,
+  type Filled,
+  inMirror,
+  mirrorPath,
+  OPTIONAL_FILE,
+  pin,
+} from '../../../../software/pinned.ts';
+import type { Sums } from '../../../../software/sums.ts';
+import { assertRight, type Verdict, verifyBuild } from '../../../../software/verify.ts';
+import { interruptible } from '../../terminal/foreground.ts';
+import type { Context, SoftwareContext } from './context.ts';
+import { registerNews } from './news.ts';
+
+export function register(program: Command, context: Context): void {
+  const software = program
+    .command('software')
+    .description("build the cluster's programs from source, and verify them");
+  software
+    .command('build')
+    .description("build the components that aren't built yet, and fill the mirror")
+    .argument('[component...]', 'only these (default: all components except the optional ones)')
+    .option('--no-mirror', "only build, and don't change the mirror")
+    .action((names: string[], flags: { mirror: boolean }, command: Command) =>
+      build(names, flags, context(command)),
+    );
+  software
+    .command('verify')
+    .description('compare all builds with their own digests and with the pinned ones')
+    .action((_flags: unknown, command: Command) => verify(context(command)));
+  software
+    .command('pin')
+    .description('after an intended change: build, fill the mirror, and write software/SHA256SUMS')
+    .argument('[component...]', 'only these (default: all components)')
+    .action((names: string[], _flags: unknown, command: Command) => pinAll(names, context(command)));
+  software
+    .command('status')
+    .description("list all components with their versions and sizes, and whether they're built")
+    .action((_flags: unknown, command: Command) => status(context(command)));
+  registerNews(software, context);
+}
+
+/** The builder, made once, when the first component asks for it. */
+function lazyBuilder(report: Report, signal: AbortSignal): () => Promise<Builder> {
+  let builder: Promise<Builder> | undefined;
+  return () => (builder ??= ensureBuilder(report, signal));
+}
+
+async function build(names: string[], flags: { mirror: boolean }, context: SoftwareContext): Promise<void> {
+  const { report, mirror } = context;
+  const signal = interruptible();
+  const built = await buildAll(choose(loadComponents(), names), {
+    builder: lazyBuilder(report, signal),
+    report,
+    signal,
+  });
+  if (flags.mirror) await assertPinnedImages(await fill(mirror, built, report, signal));
+  report({ phase: 'software', done: 1, total: 1, text: `${built.length} components are built` });
+}
+
+function fill(mirror: string, built: Built[], report: Report, signal: AbortSignal): Promise<Filled> {
+  const components = loadComponents();
+  return fillMirror(mirror, built, { components, images: loadImages(components), report, signal });
+}
+
+async function verify({ json }: SoftwareContext): Promise<void> {
+  const verdicts: Verdict[] = [];
+  for (const component of loadComponents()) {
+    if (!existsSync(buildFolder(component))) continue;
+    const verdict = await verifyBuild(component);
+    verdicts.push(verdict);
+    const words = [
+      ...verdict.wrong,
+      ...verdict.unpinned.map(file => `${file} (differs from the pinned digest)`),
+    ];
+    if (!json)
+      process.stdout.write(`${words.length === 0 ? '✔' : '✘'} ${component.name} ${words.join(' ')}\n`);
+  }
+  if (json) process.stdout.write(`${JSON.stringify(verdicts, null, 2)}\n`);
+  assertRight(verdicts);
+}
+
+async function pinAll(names: string[], { report, mirror }: SoftwareContext): Promise<void> {
+  const signal = interruptible();
+  const builder = lazyBuilder(report, signal);
+  const built = await buildAll(choose(loadComponents(), names), { builder, report, signal, unpinned: true });
+  const { sums, images } = await fill(mirror, built, report, signal);
+  const fromSource = built.filter(({ component }) => component.go);
+  const made: Sums = Object.assign({}, ...fromSource.map(({ component, sums }) => inMirror(component, sums)));
+  const reproducible = new Set(
+    loadImages(loadComponents())
+      .filter(image => image.reproducible)
+      .map(imagePath),
+  );
+  for (const { index } of images) if (reproducible.has(dirname(index))) made[index] = sums[index] ?? '';
+  const all = loadComponents();
+  await pinAsNeeded(made, all);
+  process.stdout.write(`pinned ${Object.keys(made).length} digests in software/SHA256SUMS\n`);
+}
+
+/** Each digest into the file of its kind; what no component of that kind has any more is dropped from it. */
+async function pinAsNeeded(made: Sums, all: Component[]): Promise<void> {
+  const folders = (wanted: boolean): string[] => [
+    ...all.filter(({ optional }) => optional === wanted).map(component => mirrorPath(component, '')),
+    ...loadImages(all)
+      .filter(image => isOptional(image, all) === wanted)
+      .map(image => `${imagePath(image)}/`),
+  ];
+  const only = (wanted: string[]): Sums =>
+    Object.fromEntries(
+      Object.entries(made).filter(([path]) => wanted.some(folder => path.startsWith(folder))),
+    );
+  await pin(only(folders(false)), folders(false));
+  await pin(only(folders(true)), folders(true), OPTIONAL_FILE);
+}
+
+async function status({ json }: SoftwareContext): Promise<void> {
+  const rows = [];
+  for (const component of loadComponents()) {
+    const folder = buildFolder(component);
+    const built = existsSync(folder);
+    let bytes = 0;
+    if (built) for (const file of filesOf(component)) bytes += (await stat(join(folder, file))).size;
+    const { name, version, licence, about, optional } = component;
+    rows.push({ name, version, licence, about, optional, built, bytes, folder });
+  }
+  if (json) return void process.stdout.write(`${JSON.stringify(rows, null, 2)}\n`);
+  for (const { name, version, about, optional, built, bytes } of rows) {
+    const size = built ? `${Math.round(bytes / 2 ** 20)} MiB` : '';
+    process.stdout.write(
+      `${built ? '✔' : '·'} ${name.padEnd(23)} ${version.padEnd(8)} ${size.padStart(8)}  ${about}${optional ? ' Only when asked for.' : ''}\n`,
+    );
+  }
+}

@@ -1,0 +1,34 @@
+import { formatError } from '../../../../base/errors.ts';
+import { Newcomers } from '../../../cluster/join/newcomers.ts';
+import { waitingMachines } from '../../../cluster/join/waiting.ts';
+import type { Hub } from '../../../server/hub.ts';
+import type { Globals } from '../../context.ts';
+
+const LOOK_MS = 2000;
+
+/** Returns the end of it. */
+export function letMachinesJoin({ paths, json }: Globals, { runner, series }: Hub): () => void {
+  const tell = (line: string) => {
+    if (!json) process.stderr.write(`kfs: ${line}\n`);
+  };
+  const newcomers = new Newcomers({
+    paths,
+    run: (_runner, selection, title, destroy) => series.run(selection, title, destroy),
+    tell,
+  });
+  let timer: NodeJS.Timeout;
+  let last = '';
+  const look = async () => {
+    try {
+      const waiting = await waitingMachines(paths.os, runner.plan());
+      newcomers.begin(runner, await newcomers.due(waiting));
+    } catch (error) {
+      const told = formatError(error);
+      if (told !== last) tell(told);
+      last = told;
+    }
+    timer = setTimeout(look, LOOK_MS);
+  };
+  timer = setTimeout(look, LOOK_MS);
+  return () => clearTimeout(timer);
+}

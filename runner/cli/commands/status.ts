@@ -1,0 +1,65 @@
+/** `kfs status`: the matrix of steps by machines, from the journal. */
+import type { Command } from 'commander';
+import type { Manifest } from '../../book/manifest.ts';
+import { isNamed } from '../../book/named.ts';
+import { assertKnown, planOrNull } from '../../cluster/open.ts';
+import type { Cell } from '../../events.ts';
+import { readCells } from '../../run/read-cells.ts';
+import { globals, paint } from '../context.ts';
+import { tellDue } from '../terminal/due.ts';
+import { matrixText, SIGN } from '../terminal/matrix.ts';
+
+/** Columns of what isn't a terminal. */
+const PIPED = 120;
+
+const STATES = `States:
+  · todo         the step hasn't run yet
+  ▶ running      the step is running
+  ✔ done         the step has run, and its last check passed
+  ✘ failed       the step or its check failed
+  ≠ stale        the step is done, but its text, a value that it uses, or a
+                 step that it depends on has changed since
+  ~ drifted      the step is done, but its check fails now
+  … lost         the connection is lost, and the step continues on its machine
+  ↯ interrupted  the machine restarted while the step was running
+  ⌛ hands        the step waits for you to do something`;
+
+export function register(program: Command): void {
+  program
+    .command('status')
+    .description('show the state of each step on each machine')
+    .argument('[what...]', 'steps, pages, chapters, or parts (default: the whole book)')
+    .option('--reasons', 'print a line for each step and machine, with the reason for the state')
+    .addHelpText('after', `\n${STATES}\n\nThe exit code is 0 if everything shown is done, and 1 otherwise.`)
+    .action(async (what: string[], flags: { reasons?: boolean }, command: Command) => {
+      const context = globals(command);
+      const { compileBook } = await import('../../book/compile.ts');
+      const manifest = await compileBook(context.book);
+      assertKnown(manifest, what);
+      const plan = planOrNull(context);
+      const cells = select(manifest, readCells({ manifest, plan, paths: context.paths }), what);
+      if (context.json) process.stdout.write(`${JSON.stringify(cells, null, 2)}\n`);
+      else if (flags.reasons) printReasons(cells);
+      else process.stdout.write(matrixText(manifest, cells, process.stdout.columns || PIPED));
+      // Steps for machines have no cell while there is no plan; so they are not done either.
+      const isUnplanned = !plan && cells.length === 0 && manifest.steps.some(isNamed(manifest, what));
+      if (isUnplanned)
+        process.stderr.write('there is no plan yet, so there are no machines for these steps\n');
+      tellDue(context);
+      process.exitCode = !isUnplanned && cells.every(cell => cell.status === 'done') ? 0 : 1;
+    });
+}
+
+/** Cells of the named steps, pages, chapters or parts. */
+export function select(manifest: Manifest, cells: Cell[], what: string[]): Cell[] {
+  const meant = new Set(manifest.steps.filter(isNamed(manifest, what)).map(step => step.id));
+  return cells.filter(cell => meant.has(cell.step));
+}
+
+function printReasons(cells: Cell[]): void {
+  for (const cell of cells) {
+    process.stdout.write(
+      `${SIGN[cell.status]} ${cell.step} ${paint('cyan', cell.subject)}  ${cell.status}: ${cell.reason}\n`,
+    );
+  }
+}

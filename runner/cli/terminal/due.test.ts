@@ -1,0 +1,53 @@
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { inDays } from '../../../lab/network/time.ts';
+import { init } from '../../pki/init.ts';
+import { cleanUp, emptyState, fullState, lab, PLAN } from '../../pki/testing/lab.ts';
+import type { StatePaths } from '../../state.ts';
+import { CHECKOUT } from '../../state.ts';
+import { dueInWords } from './due.ts';
+
+after(cleanUp);
+
+/** Certificates that were made ten months ago. */
+function oldState(): StatePaths {
+  const state = emptyState();
+  writeFileSync(state.plan, PLAN);
+  init(lab(), state, { now: inDays(-300) });
+  return state;
+}
+
+function kfs({ root }: StatePaths, ...args: string[]) {
+  const program = join(CHECKOUT, 'runner', 'cli', 'main.ts');
+  return spawnSync(process.execPath, [program, '--state', root, ...args], { encoding: 'utf8' });
+}
+
+test('four months before the end there is a notice, and none before', () => {
+  const { pki } = fullState();
+  assert.equal(dueInWords(pki), undefined);
+  assert.equal(dueInWords(pki, inDays(243)), undefined);
+  assert.equal(
+    dueInWords(pki, inDays(244)),
+    '16 certificates are due for renewal: the first expires in 120 days',
+  );
+  assert.match(dueInWords(pki, inDays(367))!, /: the first expired \d days ago$/);
+  assert.equal(dueInWords(emptyState().pki), undefined);
+});
+
+test('a person sees it with the state of the steps, and a program gets no other output than before', () => {
+  const state = oldState();
+  const notice = /16 certificates are due for renewal: the first expires in 64 days\n {2}→ kfs pki renew/;
+  assert.match(kfs(state, 'status', 'before').stderr, notice);
+  assert.match(kfs(state, 'run', '--to', 'first-step').stderr, notice);
+  assert.equal(kfs(state, 'status', 'before', '--json').stderr, '');
+});
+
+test('after the renewal the notice is gone', () => {
+  const state = oldState();
+  const renewed = kfs(state, 'pki', 'renew');
+  assert.equal(renewed.status, 0, renewed.stderr);
+  assert.equal(kfs(state, 'status', 'before').stderr, '');
+});

@@ -1,0 +1,51 @@
+/** Opens book, plan and run engine for a command; compiler and engine are loaded only then. */
+
+import { KfsError } from '../../base/errors.ts';
+import type { Manifest } from '../book/manifest.ts';
+import { namesIn } from '../book/named.ts';
+import { namesNear } from '../near.ts';
+import { loadPlanIfAny } from '../plan/load.ts';
+import type { Plan } from '../plan/plan.ts';
+import type { Runner } from '../run/runner.ts';
+import type { Workspace } from '../state.ts';
+
+/** The plan of the state directory, or null while there is none; an invalid one throws. */
+export const planOrNull = (workspace: Workspace): Plan | null => loadPlanIfAny(workspace.paths.plan);
+
+/** The plan between two steps; undefined while it cannot be read, which its own check tells better. */
+export function planOnDisk(workspace: Workspace): Plan | null | undefined {
+  try {
+    return planOrNull(workspace);
+  } catch {
+    return undefined;
+  }
+}
+
+/** `plan` is read from the state directory unless it is given. */
+export async function openRunner(workspace: Workspace, plan?: Plan | null): Promise<Runner> {
+  const [{ compileBook }, { createRunner }, { labPower }] = await Promise.all([
+    import('../book/compile.ts'),
+    import('../run/engine.ts'),
+    import('../lab/power.ts'),
+  ]);
+  const manifest = await compileBook(workspace.book);
+  const { paths } = workspace;
+  return createRunner({
+    manifest,
+    plan: plan === undefined ? planOrNull(workspace) : plan,
+    planOnDisk: () => planOnDisk(workspace),
+    paths,
+    power: labPower(paths),
+  });
+}
+
+/** Refuses what names nothing in the book, with the nearest names. */
+export function assertKnown(manifest: Manifest, what: string[]): void {
+  const known = namesIn(manifest);
+  const unknown = what.find(name => !known.includes(name));
+  if (unknown === undefined) return;
+  const near = namesNear(unknown, known);
+  throw new KfsError('step-unknown', `the book has no step, page, chapter, or part named ${unknown}`, {
+    next: near.length > 0 ? `did you mean ${near.join(', ')}?` : '`kfs status` lists all steps',
+  });
+}

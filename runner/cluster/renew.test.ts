@@ -1,0 +1,43 @@
+/** Asked of the real book: no renewed certificate may be forgotten on the workstation. */
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { compileBook } from '../book/compile.ts';
+import type { Manifest } from '../book/manifest.ts';
+import { init } from '../pki/init.ts';
+import { cleanUp, fullState, lab } from '../pki/testing/lab.ts';
+import { CHECKOUT } from '../state.ts';
+import { stepsThatDeliver } from './renew.ts';
+
+after(cleanUp);
+
+let book: Manifest;
+before(async () => {
+  book = await compileBook(CHECKOUT);
+});
+
+const ids = (files: string[]): string[] =>
+  stepsThatDeliver(
+    book,
+    files.map(file => ({ file })),
+  ).map(({ id }) => id);
+
+const inDays = (count: number): Date => new Date(Date.now() + count * 24 * 60 * 60 * 1000);
+
+test('each certificate that a renewal replaces, and that is not for the workstation, is carried by a step', () => {
+  const renewed = init(lab(), fullState(), { due: true, now: inDays(300) }).map(({ file }) => file);
+  assert.deepEqual(ids(renewed), [
+    'etcd-keys',
+    'base-registry-keys',
+    'control-keys',
+    'node-keys',
+    'node-metrics',
+  ]);
+  for (const file of renewed) {
+    const stays = /^(people|workstation)\//.test(file);
+    assert.equal(ids([file]).length, stays ? 0 : 1, file);
+  }
+});
+
+test('a renewed authority is carried to those who trust it', () => {
+  assert.deepEqual(ids(['services/ca.crt']), ['base-services-ca', 'node-metrics']);
+});

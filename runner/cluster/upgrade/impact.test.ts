@@ -1,0 +1,47 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { compileBook } from '../../book/compile.ts';
+import type { Cell } from '../../events.ts';
+import { CHECKOUT } from '../../state.ts';
+import { impactText, restartedBy } from './impact.ts';
+
+test('the services that a text restarts are named as people name them', () => {
+  const text = `cat > /etc/systemd/system/x.service <<'EOF2'
+ExecStop=/usr/bin/systemctl stop not-now.service
+EOF2
+sudo systemctl daemon-reload
+sudo systemctl restart "ceph-mon@$KFS_MACHINE.service"
+sudo systemctl restart kube-controller-manager.service kube-scheduler.service && true
+ssh n1 'sudo systemctl try-restart "kube-*.service"'
+sudo systemctl --no-pager status etcd`;
+  assert.deepEqual(restartedBy(text), ['ceph-mon', 'kube-controller-manager', 'kube-scheduler', 'kube-*']);
+});
+
+test('a run says which finished steps it does again, and what that interrupts', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const cell = (step: string, subject: string, status: Cell['status']): Cell => ({
+    step,
+    subject,
+    status,
+    reason: 'its text changed',
+  });
+  const cells = [
+    cell('etcd-start', 'n1', 'stale'),
+    cell('etcd-unit', 'n1', 'stale'),
+    cell('control-apiserver', 'n2', 'done'),
+    cell('node-kubelet', 'n1', 'stale'),
+  ];
+  const text = impactText(manifest, cells, cells.slice(0, 3));
+  assert.match(text, /^2 finished steps run again/);
+  assert.match(text, /etcd-unit, etcd-start/);
+  assert.match(text, /^ {2}n1: etcd$/m);
+  assert.doesNotMatch(text, /kubelet/);
+  assert.equal(impactText(manifest, cells.slice(2, 3), cells), '');
+  const install = cell('os-install', 'n1', 'stale');
+  const upgrade = impactText(manifest, [install, ...cells], [install, ...cells]);
+  assert.match(upgrade, /^3 finished steps run again/);
+  assert.match(upgrade, /^Your data stays: os-install /m);
+  const named = impactText(manifest, [install], [install], step => step === 'os-install');
+  assert.match(named, /^A finished step runs again[\s\S]*os-install/);
+  assert.doesNotMatch(named, /Your data stays/);
+});

@@ -1,0 +1,100 @@
+/** Runs dnsmasq for as long as we live: it needs root's ports, and it must be silent when nobody looks after it. */
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import { KfsError } from '../../../base/errors.ts';
+import { ensurePackages, findProgram } from '../../../base/host-packages.ts';
+
+export interface Dnsmasq {
+  /** Starts it again, after its configuration has changed. */
+  again(): void;
+  /** Resolves when it has ended, by itself or because it was asked to. */
+  ended: Promise<number>;
+  stop(): Promise<void>;
+}
+
+/**
+ * Each line on standard input starts it again, with its configuration as it is then, and the end of the input ends it:
+ * who started it may have no right to signal it, or may have been killed. If dnsmasq is asked to end while it begins, it
+ * has an error's status, so the shell is told of it first (USR1). Ctrl-C reaches everybody on a terminal, and is left to us.
+ */
+const GUARD = `
+trap '' INT HUP
+trap 'asked=yes' USR1
+exec 3<&0
+while true; do
+  asked=no status=0
+  "$@" 3<&- </dev/null &
+  server=$!
+  { read -r line; last=$?; kill -USR1 $$; kill "$server"; exit "$last"; } <&3 2>/dev/null &
+  reader=$!
+  wait "$server" || status=$?
+  test "$asked" = yes || { kill "$reader"; exit "$status"; }
+  wait "$server"
+  wait "$reader" || exit 0
+done
+`;
+
+export const DNSMASQ = {
+  package: 'dnsmasq-base',
+  why: 'tells machines on the network from where to start',
+  probe: 'dnsmasq',
+};
+
+/** Throws when it cannot have its ports. `onLine` gets what it logs. */
+export async function startDnsmasq(config: string, onLine: (line: string) => void): Promise<Dnsmasq> {
+  await ensurePackages([DNSMASQ]);
+  const prefix = asRoot();
+  // As root it stays who it is, which may be the only user in its namespace; otherwise its configuration names us.
+  const mode = prefix.length > 0 ? '--keep-in-foreground' : '--no-daemon';
+  const dnsmasq = [findProgram('dnsmasq')!, mode, `--conf-file=${config}`, '--pid-file='];
+  const [program, ...words] = [...prefix, 'sh', '-c', GUARD, 'kfs-dnsmasq', ...dnsmasq];
+  const child = spawn(program!, words, { stdio: ['pipe', 'pipe', 'pipe'] });
+  child.stdin.on('error', () => {}); // it has ended, which `ended` tells
+  const ended = new Promise<number>(resolve => {
+    child.on('error', () => resolve(127));
+    child.on('close', status => resolve(status ?? 1));
+  });
+  await started(child, ended, onLine);
+  return {
+    again: () => void child.stdin.write('\n'),
+    ended,
+    stop: async () => {
+      child.stdin.end();
+      await ended;
+    },
+  };
+}
+
+/** How a command is run as root: sudo may ask for a password, once, and here. */
+function asRoot(): string[] {
+  if (process.getuid?.() === 0) return [];
+  process.stderr.write('The ports of DHCP and TFTP belong to root, so sudo may ask for your password.\n');
+  if (findProgram('sudo') && spawnSync('sudo', ['-v'], { stdio: 'inherit' }).status === 0)
+    return ['sudo', '-n'];
+  throw new KfsError('host-unsupported', 'only root may answer machines that start from the network', {
+    next: 'run the command as a user who may use sudo, or leave out --boot',
+  });
+}
+
+function started(child: ChildProcess, ended: Promise<number>, onLine: (line: string) => void): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const said: string[] = [];
+    for (const stream of [child.stdout!, child.stderr!])
+      createInterface({ input: stream }).on('line', line => {
+        said.push(line);
+        if (said.length > 20) said.shift();
+        if (/dnsmasq\S*: started, /.test(line)) resolve();
+        onLine(line);
+      });
+    void ended.then(() => reject(failure(said.join('\n'))));
+  });
+}
+
+function failure(said: string): KfsError {
+  const taken = /already in use/.test(said);
+  return new KfsError('refused', `dnsmasq didn't start: ${said.replace(/^\s*dnsmasq: /gm, '').trim()}`, {
+    next: taken
+      ? 'find the DHCP or TFTP server that runs on this computer, and end it: sudo ss -lunp "sport = :67 or sport = :69 or sport = :4011"'
+      : 'correct what it says, or leave out --boot',
+  });
+}

@@ -1,0 +1,63 @@
+/**
+ * dnsmasq's configuration, as texts: beside the router's DHCP server it tells machines from where to start, and gives no
+ * addresses (proxyDHCP). It is silent to every machine that isn't expected. Silence means: start from your disk.
+ *
+ * Two processes: one is started again whenever somebody else is expected, the other goes on handing out boot loaders.
+ * (dnsmasq could read a file of machines again, but when one of them has a tag, version 2.90 crashes over it.)
+ */
+import { isIPv4 } from 'node:net';
+import { userInfo } from 'node:os';
+import { KfsError } from '../../../base/errors.ts';
+import { type Expected, expectedHosts } from './expected.ts';
+import { authority, type Place } from './scripts.ts';
+
+export interface ProxyOptions extends Place {
+  /** CIDR of the machines' network. */
+  subnet: string;
+}
+
+/** Addresses and names are the router's business. */
+const COMMON = ['port=0', 'no-hosts', 'no-resolv', 'log-facility=-', 'bind-interfaces'];
+
+export function dhcpConfig(options: ProxyOptions, expected: Expected): string {
+  const { address, subnet } = options;
+  return text([
+    ...[...COMMON, `listen-address=${address}`, `dhcp-range=${base(subnet)},proxy`, 'leasefile-ro'],
+    ...['dhcp-ignore=tag:!expected', ...expectedHosts(expected)],
+    // iPXE says so by option 175, and speaks HTTP.
+    'dhcp-match=set:ipxe,175',
+    `dhcp-boot=tag:ipxe,http://${authority(options)}/first.ipxe,,${address}`,
+    `dhcp-boot=tag:!ipxe,undionly.kpxe,,${address}`,
+    // Firmware with UEFI says 7, or 9 by an old mistake in the standard.
+    ...['x86-64_EFI', 'BC_EFI'].map(
+      kind => `pxe-service=tag:!ipxe,${kind},"Kubernetes From Scratch",shimx64.efi,${address}`,
+    ),
+  ]);
+}
+
+/** `loaders` is the folder of the boot loaders. */
+export const tftpConfig = ({ address }: Place, loaders: string): string =>
+  text([...COMMON, `listen-address=${address}`, 'enable-tftp', `tftp-root=${quoted(loaders)}`]);
+
+/** dnsmasq reads files after it has its ports: then it is us. */
+function text(lines: string[]): string {
+  const user = process.getuid?.() === 0 ? [] : [`user=${quoted(userInfo().username)}`];
+  return `${[...lines, ...user].join('\n')}\n`;
+}
+
+function base(subnet: string): string {
+  const address = subnet.split('/')[0] ?? '';
+  if (isIPv4(address)) return address;
+  throw new KfsError('plan-invalid', `${subnet} isn't an IPv4 network`, {
+    next: 'correct network.subnet in the plan',
+  });
+}
+
+/** As dnsmasq reads it: a comma or a hash in the name of a folder would mean something else to it. */
+export function quoted(text: string): string {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is refused
+  if (!/[\x00-\x1f]/.test(text)) return `"${text.replace(/["\\]/g, '\\$&')}"`;
+  throw new KfsError('host-unsupported', `${JSON.stringify(text)} contains a control character`, {
+    next: 'use a state directory with another name: kfs --state DIR',
+  });
+}

@@ -1,0 +1,96 @@
+/** Builds the pages of a book with Astro. */
+import { spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { cp, mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
+import { KfsError } from '../../base/errors.ts';
+import { CHECKOUT } from '../state.ts';
+import { inTurn } from './build-lock.ts';
+
+export interface BuildOptions {
+  /** Folder that holds `content/docs`, or the docs folder itself. */
+  book: string;
+  /** Path under which the site will be served: `/`, `/book/`. */
+  base: string;
+  /** Folder to write; replaced in one move when the build has succeeded. */
+  out: string;
+  /** Called with what Astro prints, as it prints it; default: nowhere. */
+  log?: (text: string) => void;
+  /** With the page that holds the whole book, to be printed. */
+  print?: boolean;
+  /** Ends the build; the site that was there stays. */
+  signal?: AbortSignal;
+}
+
+const ASTRO = join(CHECKOUT, 'node_modules', 'astro', 'bin', 'astro.mjs');
+const CACHE = join(CHECKOUT, 'node_modules', '.cache', 'kfs-site');
+
+/**
+ * Builds aside and swaps, so that a server on `out` never sees half a site. Aside is inside the checkout, wherever
+ * `out` is: what Astro runs while it renders the pages finds its packages from there. Each build has a folder and a
+ * cache of its own there.
+ */
+export async function buildSite(options: BuildOptions): Promise<void> {
+  const out = resolve(options.out);
+  await refuseForeign(out);
+  const { compileBook } = await import('../book/compile.ts');
+  await compileBook(options.book); // what is wrong with the book is said in its own words, and before Astro starts
+  await mkdir(CACHE, { recursive: true });
+  const aside = await mkdtemp(join(CACHE, 'build-'));
+  const [fresh, old] = [`${out}.new-${process.pid}`, `${out}.old-${process.pid}`];
+  try {
+    const build = () => runAstro({ ...options, out: join(aside, 'site') }, join(aside, 'cache'));
+    await inTurn(join(CACHE, 'turn'), build, options.signal);
+    await mkdir(dirname(out), { recursive: true });
+    await cp(join(aside, 'site'), fresh, { recursive: true });
+    if (existsSync(out)) await rename(out, old);
+    await rename(fresh, out);
+  } finally {
+    for (const folder of [aside, fresh, old]) await rm(folder, { recursive: true, force: true });
+  }
+}
+
+/** `out` is replaced as a whole: refuse a folder that no build has made. */
+async function refuseForeign(out: string): Promise<void> {
+  if (!existsSync(out) || existsSync(join(out, '_astro'))) return;
+  if ((await readdir(out)).length === 0) return;
+  throw new KfsError('refused', `${out} exists and is not a built site; the build would replace it`, {
+    next: 'Name another folder with --out, or remove this one.',
+  });
+}
+
+function runAstro({ book, base, out, log, print, signal }: BuildOptions, cache: string): Promise<void> {
+  const child = spawn(process.execPath, [ASTRO, 'build'], {
+    cwd: CHECKOUT,
+    env: {
+      ...process.env,
+      ASTRO_TELEMETRY_DISABLED: '1',
+      KFS_SITE_BOOK: resolve(book),
+      KFS_SITE_BASE: base,
+      KFS_SITE_OUT: out,
+      KFS_SITE_CACHE: cache,
+      ...(print && { KFS_SITE_PRINT: '1' }),
+    },
+    stdio: ['ignore', 'pipe', 'pipe'],
+    ...(signal && { signal }),
+  });
+  let tail = '';
+  const collect = (chunk: Buffer) => {
+    const text = chunk.toString();
+    tail = (tail + text).slice(-4000);
+    log?.(text);
+  };
+  child.stdout.on('data', collect);
+  child.stderr.on('data', collect);
+  return new Promise((done, fail) => {
+    child.on('error', fail);
+    child.on('close', status => {
+      if (status === 0) return done();
+      fail(
+        new KfsError('book-invalid', `the site does not build\n${tail.trim()}`, {
+          next: 'Mend the place named above.',
+        }),
+      );
+    });
+  });
+}

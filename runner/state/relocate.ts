@@ -1,0 +1,28 @@
+/** A state that comes back in another folder than the one it is of: its scripts and settings name that one. */
+import { readFile, stat, utimes, writeFile } from 'node:fs/promises';
+import { filesAt } from '../../lab/disks.ts';
+
+/** Scripts and settings are small; images of disks hold nothing of the workstation's folders. */
+const LARGEST = 2 ** 20;
+/** `/kfs` is neither the end of `/etc/kfs` nor the beginning of `/kfs-2`. */
+const whole = (pattern: string): RegExp => new RegExp(`(?<!\\w)(?:${pattern})(?![\\w.-])`, 'g');
+
+/** As latin1, every byte of a file that is no text stays what it is. */
+const asBytes = (folder: string): string => Buffer.from(folder).toString('latin1');
+const literal = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+
+/** In every small file at or below `paths`, each folder of `moves` becomes its value. One may be inside another. */
+export async function relocate(paths: string[], moves: Record<string, string>): Promise<void> {
+  if (Object.entries(moves).every(([from, to]) => from === to)) return;
+  const places = new Map(Object.entries(moves).map(([from, to]) => [asBytes(from), asBytes(to)]));
+  const longestFirst = [...places.keys()].sort((one, other) => other.length - one.length);
+  const folders = whole(longestFirst.map(literal).join('|'));
+  for (const file of (await Promise.all(paths.map(filesAt))).flat()) {
+    const { size, atime, mtime } = await stat(file);
+    const text = size > LARGEST ? '' : await readFile(file, 'latin1');
+    const moved = text.replace(folders, folder => places.get(folder)!);
+    if (moved === text) continue;
+    await writeFile(file, moved, 'latin1');
+    await utimes(file, atime, mtime);
+  }
+}

@@ -1,20 +1,19 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { cannotRunSshd } from '../runner/machine/testing/sshd.ts';
 import { button, expect, outputOf, prove, rowOf, runButton, test } from './support/test.ts';
 
-const missing = cannotRunSshd();
-test.skip(missing !== false, String(missing));
-test.use({ machines: ['n1', 'n2'] });
+test.use({ machines: ['n1', 'n2', 'n3'] });
 
 const PAGE = '/cluster/machines/';
 
 test('a role fans out: each machine has its own line, state and output', async ({ page, runner }) => {
   await page.goto(runner.at(PAGE));
   const step = page.locator('kfs-step[data-step="note"]');
-  await step.getByRole('button', { name: 'Run on all 2' }).click();
+  await step.getByRole('button', { name: 'Run on all 3' }).click();
   await expect(rowOf(page, 'note', 'n1')).toContainText('proven');
   await expect(rowOf(page, 'note', 'n2')).toContainText('proven');
+  await expect(rowOf(page, 'note', 'n3')).toContainText('proven');
+  expect(readFileSync(runner.fileOn('n3', 'n3/note'), 'utf8')).toBe('I am n3 of small\n');
   await button(page, 'note', 'Output', 'n2').click();
   await expect(outputOf(page, 'note')).toContainText('I am n2 of small');
   await button(page, 'note', 'Re-check', 'n1').click();
@@ -90,7 +89,7 @@ test('the matrix shows every step by every machine, live, and leads to the trans
 }) => {
   await page.goto(runner.at('/progress/'));
   const grid = page.getByRole('grid', { name: 'Steps by machines' });
-  await expect(grid.getByRole('columnheader')).toHaveText(['Step', 'workstation', 'n1', 'n2']);
+  await expect(grid.getByRole('columnheader')).toHaveText(['Step', 'workstation', 'n1', 'n2', 'n3']);
   const chapter = await context.newPage();
   await chapter.goto(`${runner.origin}/basics/files/`);
   await prove(chapter, 'greet');

@@ -7,8 +7,9 @@ export default defineConfig({
   outputDir: '../test-results/browser-files',
   // Each file starts a runner of its own; two at once on two cores are slower than one after the other.
   workers: 1,
-  timeout: 60_000,
-  expect: { timeout: 15_000 },
+  // The limits only end a test that hangs, so they leave room for a busy host.
+  timeout: 240_000,
+  expect: { timeout: 60_000 },
   forbidOnly: Boolean(process.env.CI),
   reporter: [['list']],
   use: {

@@ -14,7 +14,7 @@ import {
 import { tmpdir, userInfo } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
-import { TestSshd } from '../../runner/machine/testing/sshd.ts';
+import { cannotRunSshd, TestSshd } from '../../runner/machine/testing/sshd.ts';
 
 const CHECKOUT = resolve(import.meta.dirname, '..', '..');
 /** The pinned one, whatever started the tests. */
@@ -28,18 +28,18 @@ export class BookRunner {
   url = '';
   #dir: string;
   #process: ChildProcess | undefined;
-  #sshds: TestSshd[] = [];
+  #sshds = new Map<string, TestSshd>();
 
-  private constructor() {
+  private constructor(book: string) {
     this.#dir = mkdtempSync(join(tmpdir(), 'kfs-e2e-'));
     this.book = join(this.#dir, 'book');
     this.state = join(this.#dir, 'state');
-    cpSync(join(CHECKOUT, 'e2e', 'fixtures', 'small'), this.book, { recursive: true });
+    cpSync(join(CHECKOUT, 'e2e', 'fixtures', book), this.book, { recursive: true });
   }
 
-  /** `machines` are made of as many sshds on loopback. */
-  static async start({ machines = [] as string[] } = {}): Promise<BookRunner> {
-    const runner = new BookRunner();
+  /** `machines` are made of as many sshds on loopback. `book` is a folder of e2e/fixtures. */
+  static async start({ machines = [] as string[], book = 'small' } = {}): Promise<BookRunner> {
+    const runner = new BookRunner(book);
     try {
       if (machines.length > 0) await runner.#makeMachines(machines);
       await runner.up();
@@ -76,12 +76,22 @@ export class BookRunner {
 
   async stop(): Promise<void> {
     await this.down();
-    await Promise.all(this.#sshds.map(sshd => sshd.stop()));
+    await Promise.all([...this.#sshds.values()].map(sshd => sshd.stop()));
     rmSync(this.#dir, { recursive: true, force: true, maxRetries: 5 });
   }
 
   get origin(): string {
     return new URL(this.url).origin;
+  }
+
+  /** `down` takes the machine off the network, and `up` brings it back. */
+  machine(name: string): TestSshd {
+    return this.#sshds.get(name)!;
+  }
+
+  /** A file below `$HOME` of a machine. */
+  fileOn(name: string, path: string): string {
+    return join(this.machine(name).dir, 'home', path);
   }
 
   /** A page's address, with the token. */
@@ -102,11 +112,13 @@ export class BookRunner {
   }
 
   async #makeMachines(names: string[]): Promise<void> {
+    const missing = cannotRunSshd();
+    if (missing) throw new Error(missing);
     mkdirSync(join(this.state, 'ssh'), { recursive: true });
     const ways: string[] = [];
     for (const [index, name] of names.entries()) {
       const sshd = await TestSshd.start();
-      this.#sshds.push(sshd);
+      this.#sshds.set(name, sshd);
       const [type, key] = readFileSync(join(sshd.dir, 'host.pub'), 'utf8').split(' ');
       appendFileSync(join(this.state, 'ssh', 'known_hosts'), `${name} ${type} ${key}\n`);
       const hosts = `${name} ${name}.kfs.home.arpa 10.99.0.${index + 11}`;
@@ -114,9 +126,12 @@ export class BookRunner {
         `Host ${hosts}`,
         '  HostName 127.0.0.1',
         `  Port ${sshd.port}`,
+        '  ProxyCommand none',
         `  IdentityFile ${sshd.dir}/user`,
       );
     }
+    // A machine that a test adds to the plan has no sshd, and its address may be somebody's real one.
+    ways.push('Host *', '  ProxyCommand false');
     const way = join(this.#dir, 'way.config');
     writeFileSync(way, `${ways.join('\n')}\n`);
     writeFileSync(join(this.state, 'cluster.yaml'), planOf(names, way));
@@ -131,16 +146,16 @@ network:
   router: 10.99.0.1
   workstation: 10.99.0.2 # this laptop
 api:
-  address: 10.99.0.11
+  address: 10.99.0.${names.length < 3 ? 11 : 10}
 ssh:
   user: ${userInfo().username}
   config: ${way}
 machines:
-${names.map(machineOf).join('')}`;
+${names.map((name, index) => machineOf(name, index, index < (names.length < 3 ? 1 : 3))).join('')}`;
 
-const machineOf = (name: string, index: number): string => `  - name: ${name}
+const machineOf = (name: string, index: number, controls: boolean): string => `  - name: ${name}
     mac: 52:54:00:00:00:${String(index + 11)}
     address: 10.99.0.${index + 11}
-    roles: [${index === 0 ? 'etcd, control, storage, node' : 'node'}]
+    roles: [${controls ? 'etcd, control, storage, node' : 'node'}]
     disk: /dev/sda
-${index === 0 ? '    data: [/dev/sdb]\n' : ''}`;
+${controls ? '    data: [/dev/sdb]\n' : ''}`;

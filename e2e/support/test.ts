@@ -10,18 +10,21 @@ interface Options {
   of: string;
   /** Names of the machines behind the book; none means the workstation only. */
   machines: string[];
+  /** A folder of e2e/fixtures. */
+  book: string;
 }
 
 export const test = base.extend<{ complaints: string[] }, Options & { runner: BookRunner }>({
   of: ['', { scope: 'worker', option: true }],
   machines: [[], { scope: 'worker', option: true }],
+  book: ['small', { scope: 'worker', option: true }],
   runner: [
-    async ({ machines }, use) => {
-      const runner = await BookRunner.start({ machines });
+    async ({ machines, book }, use) => {
+      const runner = await BookRunner.start({ machines, book });
       await use(runner);
       await runner.stop();
     },
-    { scope: 'worker', timeout: 120_000 },
+    { scope: 'worker', timeout: 600_000 },
   ],
   /** Errors of scripts and refusals of the policy, which a reader would not see but a test must. */
   complaints: [

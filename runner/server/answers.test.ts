@@ -17,31 +17,28 @@ async function join(visitor: Visitor, run: string, more: object = {}): Promise<v
 
 test('a terminal answers what is asked while it looks on, and nothing older', async () => {
   await using fixture = await serverFixture();
-  const run = fixture.runner.begin('alpha');
-  fixture.runner.print(run, OLD);
+  const { run, ...step } = await fixture.begin();
+  await step.print(OLD);
   const visitor = fixture.visit();
   await join(visitor, run);
   visitor.answer(1, 0, 'late');
-  fixture.runner.print(run, NEW);
+  await step.print(NEW);
   await visitor.until(() => visitor.text(1).endsWith(NEW));
   visitor.answer(1, OLD.length, 'in time');
-  visitor.type(1, 'typed');
+  visitor.type(1, ', typed');
   await visitor.ask({ type: 'runs', step: 'alpha', subject: 'workstation' });
-  assert.deepEqual(
-    fixture.runner.inputs.map(({ text }) => text),
-    ['in time', 'typed'],
-  );
+  assert.equal(await step.typed('typed'), 'in time, typed');
 });
 
 test('the page that began a run answers from its first byte', async () => {
   await using fixture = await serverFixture();
-  const run = fixture.runner.begin('alpha');
-  fixture.runner.print(run, OLD);
+  const { run, ...step } = await fixture.begin();
+  await step.print(OLD);
   const visitor = fixture.visit();
   await join(visitor, run, { began: true });
   visitor.answer(1, 0, 'in time');
   await visitor.ask({ type: 'runs', step: 'alpha', subject: 'workstation' });
-  assert.deepEqual(fixture.runner.inputs, [{ run, text: 'in time' }]);
+  assert.equal(await step.typed('in time'), 'in time');
 });
 
 test('a piece of output is old or new, never both', () => {
@@ -67,12 +64,12 @@ test('a piece of output is old or new, never both', () => {
 
 test('of several pages that look on, the one that came last answers, and the next when it leaves', async () => {
   await using fixture = await serverFixture();
-  const run = fixture.runner.begin('alpha');
-  fixture.runner.print(run, OLD);
+  const { run, ...step } = await fixture.begin();
+  await step.print(OLD);
   const [first, last] = [fixture.visit(), fixture.visit()];
   await join(first, run);
   await join(last, run);
-  fixture.runner.print(run, NEW);
+  await step.print(NEW);
   for (const visitor of [first, last]) await visitor.until(() => visitor.text(1).endsWith(NEW));
   first.answer(1, OLD.length, 'first');
   last.answer(1, OLD.length, 'last');
@@ -82,8 +79,6 @@ test('of several pages that look on, the one that came last answers, and the nex
   await last.ask({ type: 'runs', step: 'alpha', subject: 'workstation' });
   first.answer(1, OLD.length, 'first');
   await first.ask({ type: 'runs', step: 'alpha', subject: 'workstation' });
-  assert.deepEqual(
-    fixture.runner.inputs.map(({ text }) => text),
-    ['last', 'first'],
-  );
+  first.type(1, '.');
+  assert.equal(await step.typed('.'), 'lastfirst.');
 });

@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { CLOSE, MAX_MESSAGE, WINDOW } from '../protocol/messages.ts';
-import { memoryManifest, memoryStep } from './testing/memory-runner.ts';
-import { serverFixture } from './testing/server-fixture.ts';
+import { testBook, testPlan } from '../run/testing/book.ts';
+import { BOOK, type Fixture, runMessage, serverFixture } from './testing/server-fixture.ts';
 import type { Visitor } from './testing/visitor.ts';
 
-const alpha = memoryStep('alpha');
-const ask = { type: 'run', step: 'alpha', subject: 'workstation', digest: alpha.digest, mode: 'run' };
+const ask = runMessage(BOOK, 'alpha');
+
+/** Who has started each run so far. */
+const starters = ({ events }: Fixture) =>
+  events.flatMap(event => (event.type === 'run.started' ? [event.by] : []));
 
 test('a page learns of the book without its texts, runs a step, and every page sees it done', async () => {
   await using fixture = await serverFixture();
@@ -21,7 +24,7 @@ test('a page learns of the book without its texts, runs a step, and every page s
   await two.until(() =>
     two.messages.some(message => message.type === 'event' && message.cell?.status === 'done'),
   );
-  assert.equal(fixture.runner.requests[0]?.by, 'page');
+  assert.deepEqual(starters(fixture), ['page']);
 });
 
 const refusals: [string, Record<string, unknown> & { type: string }, string][] = [
@@ -44,10 +47,10 @@ const refusals: [string, Record<string, unknown> & { type: string }, string][] =
   ],
   [
     'a series over another book',
-    { type: 'series', what: ['one/first'], book: '0'.repeat(64) },
+    { type: 'series', what: ['part/first'], book: '0'.repeat(64) },
     'step-changed',
   ],
-  ['a series over nothing', { type: 'series', what: ['two'], book: 'd'.repeat(64) }, 'step-unknown'],
+  ['a series over nothing', { type: 'series', what: ['two'], book: BOOK.digest }, 'step-unknown'],
 ];
 for (const [title, message, reason] of refusals) {
   test(`${title} is refused by name and nothing runs`, async () => {
@@ -57,8 +60,7 @@ for (const [title, message, reason] of refusals) {
     const answer = await visitor.ask(message);
     assert.equal(answer.type, 'refused');
     assert.equal(answer.reason, reason);
-    assert.deepEqual(fixture.runner.requests, []);
-    assert.deepEqual(fixture.runner.accepted, []);
+    assert.deepEqual(fixture.events, []);
   });
 }
 
@@ -66,8 +68,9 @@ test('after the book changed, the digest of the old text is refused and the new 
   await using fixture = await serverFixture();
   const visitor = fixture.visit();
   await visitor.enter();
-  const changed = memoryStep('alpha', { digest: 'c'.repeat(64) });
-  fixture.runner.setManifest(memoryManifest([changed], 'e'.repeat(64)));
+  const book = testBook({ first: { 'step:alpha': { text: 'echo changed', check: 'true' } } });
+  const changed = book.steps[0]!;
+  fixture.runner.setManifest(book);
   fixture.server.hub.announceBook();
   assert.equal((await visitor.hears('book')).book.steps[0]?.digest, changed.digest);
   assert.equal((await visitor.ask(ask)).reason, 'step-changed');
@@ -75,20 +78,27 @@ test('after the book changed, the digest of the old text is refused and the new 
 });
 
 test('a series with a step that destroys is refused until the machine is named', async () => {
-  await using fixture = await serverFixture([memoryStep('wipe', { destroys: 'the disk' })]);
+  const wipe = { destroys: 'the disk', text: 'touch wiped', check: 'test -e wiped' };
+  const book = testBook({ first: { 'step:wipe': wipe } });
+  await using fixture = await serverFixture(book);
   const visitor = fixture.visit();
   await visitor.enter();
-  const series = { type: 'series', what: ['one/first'], book: 'd'.repeat(64) };
+  const series = { type: 'series', what: ['part/first'], book: book.digest };
   assert.equal((await visitor.ask(series)).reason, 'confirmation-missing');
   assert.equal((await visitor.ask({ ...series, destroy: ['workstation'] })).type, 'reply');
+  await visitor.until(() =>
+    visitor.messages.some(heard => heard.type === 'series' && heard.series.state === 'ended'),
+  );
+  assert.equal(fixture.runner.cell('wipe', 'workstation')?.status, 'done');
 });
 
 test('only the values of the variables that the step uses are told', async () => {
-  await using fixture = await serverFixture([memoryStep('alpha', { variables: ['KFS_CLUSTER'] })]);
+  const book = testBook({ first: { 'step:alpha': { text: 'echo $KFS_CLUSTER' } } });
+  await using fixture = await serverFixture(book, testPlan(['etcd', 'control', 'storage', 'node']));
   const visitor = fixture.visit();
   await visitor.enter();
   const { value } = await visitor.ask({ type: 'values', step: 'alpha', subject: 'workstation' });
-  assert.deepEqual(value, { values: { KFS_CLUSTER: 'kfs' } });
+  assert.deepEqual(value, { values: { KFS_CLUSTER: 'test' } });
 });
 
 test('a message before hello, and another version, end the connection with their own codes', async () => {
@@ -132,11 +142,11 @@ test('output with escape sequences, HTML and broken UTF-8 arrives as the bytes i
   await using fixture = await serverFixture();
   const visitor = fixture.visit();
   await visitor.enter();
-  const run = fixture.runner.begin('alpha');
+  const { run, ...step } = await fixture.begin();
   const nasty = Buffer.from('\x1b]0;title\x07<script>alert(1)</script>\xff\xfe\x00', 'latin1');
   const { value } = await visitor.ask({ type: 'attach', run, offset: 0 });
-  fixture.runner.print(run, nasty);
-  fixture.runner.end(run);
+  await step.print(nasty);
+  await step.end();
   await visitor.hears('ended');
   const { stream } = value as { stream: number };
   assert.deepEqual(Buffer.concat(visitor.frames.filter(f => f.stream === stream).map(f => f.bytes)), nasty);
@@ -145,28 +155,28 @@ test('output with escape sequences, HTML and broken UTF-8 arrives as the bytes i
 
 test('a page that comes back joins at its last byte and gets each byte once', async () => {
   await using fixture = await serverFixture();
-  const run = fixture.runner.begin('alpha');
-  fixture.runner.print(run, 'one ');
+  const { run, ...step } = await fixture.begin();
+  await step.print('one ');
   const before = fixture.visit();
   await before.enter();
   await before.ask({ type: 'attach', run, offset: 0 });
   await before.until(() => before.text(1) === 'one ');
   before.leave();
-  fixture.runner.print(run, 'two ');
+  await step.print('two ');
   const after = fixture.visit();
   await after.enter();
   await after.ask({ type: 'attach', run, offset: 4 });
-  fixture.runner.print(run, 'three');
-  fixture.runner.end(run);
+  await step.print('three');
+  await step.end();
   assert.equal((await after.hears('ended')).offset, 13);
   assert.equal(after.text(1), 'two three');
-  assert.deepEqual(fixture.runner.requests, [], 'joining again starts nothing');
+  assert.deepEqual(starters(fixture), ['test'], 'joining again starts nothing');
 });
 
 test('the last bytes of a long output can be asked for without the rest', async () => {
   await using fixture = await serverFixture();
-  const run = fixture.runner.begin('alpha');
-  fixture.runner.print(run, `${'x'.repeat(100_000)}tail`);
+  const { run, ...step } = await fixture.begin();
+  await step.print(`${'x'.repeat(100_000)}tail`);
   const visitor = fixture.visit();
   await visitor.enter();
   const { value } = await visitor.ask({ type: 'attach', run, last: 4 });
@@ -178,27 +188,32 @@ test('input reaches the run it is for, and an unknown stream is refused', async 
   await using fixture = await serverFixture();
   const visitor = fixture.visit();
   await visitor.enter();
-  const run = fixture.runner.begin('alpha');
+  const { run, ...step } = await fixture.begin();
   await visitor.ask({ type: 'attach', run, offset: 0 });
   visitor.type(1, 'yes\n');
   visitor.type(77, 'no\n');
   assert.equal((await visitor.hears('refused')).reason, 'stream-unknown');
-  assert.deepEqual(fixture.runner.inputs, [{ run, text: 'yes\n' }]);
+  visitor.type(1, '.');
+  assert.equal(await step.typed('.'), 'yes\n.');
 });
 
 test('a page that does not acknowledge holds one window, and gets the rest when it does', async () => {
   await using fixture = await serverFixture();
-  const run = fixture.runner.begin('alpha');
+  const { run, ...step } = await fixture.begin();
   const total = 8 * WINDOW + 5;
-  fixture.runner.print(run, Buffer.alloc(total, 'a'));
+  await step.print(Buffer.alloc(total, 'a'));
   const visitor = fixture.visit();
   await visitor.enter();
   await visitor.ask({ type: 'attach', run, offset: 0 });
   const received = () => visitor.frames.reduce((sum, { bytes }) => sum + bytes.length, 0);
   await visitor.until(() => received() === WINDOW);
-  assert.equal((await visitor.ask(ask)).type, 'reply', 'other requests are answered meanwhile');
+  assert.equal(
+    (await visitor.ask({ type: 'run.info', run })).type,
+    'reply',
+    'other requests are answered meanwhile',
+  );
   assert.equal(received(), WINDOW);
-  fixture.runner.end(run);
+  await step.end();
   while (received() < total) {
     const shown = received();
     visitor.say({ type: 'ack', stream: 1, offset: shown });
@@ -210,26 +225,24 @@ test('a page that does not acknowledge holds one window, and gets the rest when 
 
 test('an acknowledgement of what was never sent opens no window', async () => {
   await using fixture = await serverFixture();
-  const run = fixture.runner.begin('alpha');
-  fixture.runner.print(run, Buffer.alloc(3 * WINDOW));
+  const { run, ...step } = await fixture.begin();
+  await step.print(Buffer.alloc(3 * WINDOW));
   const visitor = fixture.visit();
   await visitor.enter();
   await visitor.ask({ type: 'attach', run, offset: 0 });
   visitor.say({ type: 'ack', stream: 1, offset: 3 * WINDOW });
-  await visitor.ask(ask);
-  await visitor.until(() => visitor.frames.length === WINDOW / (64 * 1024));
+  await visitor.until(() => visitor.text(1).length >= WINDOW);
+  await visitor.ask({ type: 'run.info', run });
+  assert.equal(visitor.text(1).length, WINDOW);
 });
 
 /** Stops reading at the socket, as a page does whose laptop sleeps. */
 const fallAsleep = (visitor: Visitor) => visitor.socket.pause();
 
-test('a page that reads nothing at all is cut off, and the others notice nothing', {
-  timeout: 60_000,
-}, async () => {
-  const steps = Array.from({ length: 200 }, (_, index) =>
-    memoryStep(`s${index}`, { heading: { text: 'h'.repeat(500), anchor: 'h' } }),
-  );
-  await using fixture = await serverFixture(steps);
+test('a page that reads nothing at all is cut off, and the others notice nothing', async () => {
+  const heading = { text: 'h'.repeat(100_000), anchor: 'h' };
+  const book = testBook({ first: { 'step:alpha': { heading, check: 'true' } } });
+  await using fixture = await serverFixture(book);
   const [asleep, awake] = [fixture.visit(), fixture.visit()];
   await asleep.enter();
   await awake.enter();
@@ -242,17 +255,17 @@ test('a page that reads nothing at all is cut off, and the others notice nothing
   }
   assert.equal(hub.pages.size, 1);
   assert.ok(process.memoryUsage().rss - before < 200 * 1024 * 1024, 'memory stays bounded');
-  assert.equal((await awake.ask({ ...ask, step: 's0', digest: steps[0]?.digest })).type, 'reply');
+  assert.equal((await awake.ask(runMessage(book, 'alpha'))).type, 'reply');
 });
 
-test('a hundred pages see the same run to its end', { timeout: 60_000 }, async () => {
+test('a hundred pages see the same run to its end', async () => {
   await using fixture = await serverFixture();
-  const run = fixture.runner.begin('alpha');
+  const { run, ...step } = await fixture.begin();
   const visitors = Array.from({ length: 100 }, () => fixture.visit());
   await Promise.all(visitors.map(visitor => visitor.enter()));
   await Promise.all(visitors.map(visitor => visitor.ask({ type: 'attach', run, offset: 0 })));
-  for (let i = 0; i < 50; i++) fixture.runner.print(run, `line ${i}\r\n`);
-  fixture.runner.end(run);
+  for (let i = 0; i < 50; i++) await step.print(`line ${i}\r\n`);
+  await step.end();
   await Promise.all(visitors.map(visitor => visitor.hears('ended')));
   for (const visitor of visitors) assert.match(visitor.text(1), /^line 0\r\n[\s\S]*line 49\r\n$/);
 });

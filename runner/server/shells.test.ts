@@ -1,67 +1,83 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { eventually } from '../machine/testing/sshd.ts';
 import { WINDOW } from '../protocol/messages.ts';
-import { serverFixture } from './testing/server-fixture.ts';
+import { RELAY, Relay } from './testing/relay.ts';
+import { BOOK, type Fixture, runMessage, serverFixture } from './testing/server-fixture.ts';
 
-const open = { type: 'shell.open', machine: 'workstation', size: { columns: 80, rows: 24 } };
+const MIB = 1024 * 1024;
 
-test('a terminal lives on when its page is reloaded, and is joined again where it was', async () => {
+/** A page opens a terminal on the workstation, whose login shell is the relay. */
+async function openTerminal(t: TestContext, fixture: Fixture) {
+  process.env.SHELL = join(fixture.folder, 'relay');
+  writeFileSync(process.env.SHELL, `#!/bin/bash\n${RELAY}`, { mode: 0o755 });
+  const visitor = fixture.visit();
+  await visitor.enter();
+  const open = { type: 'shell.open', machine: 'workstation', size: { columns: 80, rows: 24 } };
+  assert.deepEqual((await visitor.ask(open)).value, { shell: 1 });
+  const shell = await Relay.in(fixture.paths.work);
+  process.env.SHELL = '/bin/bash';
+  t.after(() => shell.end());
+  return { visitor, shell, session: fixture.server.hub.shells.get(1) };
+}
+
+test('a terminal lives on when its page is reloaded, and is joined again where it was', async t => {
   await using fixture = await serverFixture();
-  const before = fixture.visit();
-  await before.enter();
-  assert.deepEqual((await before.ask(open)).value, { shell: 1 });
+  const { visitor: before, shell } = await openTerminal(t, fixture);
   await before.ask({ type: 'attach.shell', shell: 1, offset: 0 });
   before.type(1, 'ls\r');
-  await before.ask({ type: 'certificates' });
-  const shell = fixture.runner.shells[0]!;
-  shell.print('one ');
+  await shell.print('one ');
   await before.until(() => before.text(1) === 'one ');
-  assert.equal(shell.typed, 'ls\r');
+  assert.equal(await shell.typed('\r'), 'ls\r');
   before.leave();
-  shell.print('two');
+  await shell.print('two');
   const after = fixture.visit();
   assert.deepEqual((await after.enter()).shells, [{ id: 1, machine: 'workstation', ended: false }]);
   await after.ask({ type: 'attach.shell', shell: 1, offset: 4 });
   await after.until(() => after.text(1) === 'two');
 });
 
-test('a program that prints more than its page shows is held up, and goes on when the page has caught up', async () => {
+test('a program that prints more than its page shows is held up, and goes on when the page has caught up', async t => {
   await using fixture = await serverFixture();
-  const visitor = fixture.visit();
-  await visitor.enter();
-  await visitor.ask(open);
+  const { visitor, shell, session } = await openTerminal(t, fixture);
   await visitor.ask({ type: 'attach.shell', shell: 1, offset: 0 });
-  const shell = fixture.runner.shells[0]!;
-  shell.print(Buffer.alloc(WINDOW));
-  assert.equal(shell.paused, true);
-  await visitor.until(() => visitor.frames.reduce((sum, { bytes }) => sum + bytes.length, 0) === WINDOW);
-  visitor.say({ type: 'ack', stream: 1, offset: WINDOW });
-  await visitor.ask({ type: 'certificates' });
-  assert.equal(shell.paused, false);
+  const total = 3 * WINDOW;
+  const printed = shell.print(Buffer.alloc(total, 'a'));
+  const received = () => visitor.frames.reduce((sum, { bytes }) => sum + bytes.length, 0);
+  await visitor.until(() => received() > MIB / 2);
+  // While a whole step runs, a program that nothing holds up would print the rest.
+  await visitor.ask(runMessage(BOOK, 'alpha'));
+  assert.ok(session.total() < MIB);
+  while (received() < total) {
+    const shown = received();
+    visitor.say({ type: 'ack', stream: 1, offset: shown });
+    await visitor.until(() => received() > shown);
+  }
+  await printed;
 });
 
-test('when nobody looks, the newest mebibyte is kept and the program is not held up', async () => {
+test('when nobody looks, the newest mebibyte is kept and the program is not held up', async t => {
   await using fixture = await serverFixture();
-  const visitor = fixture.visit();
-  await visitor.enter();
-  await visitor.ask(open);
-  const shell = fixture.runner.shells[0]!;
-  for (let i = 0; i < 40; i++) shell.print(Buffer.alloc(64 * 1024, 65 + i));
-  assert.equal(shell.paused, false);
+  const { visitor, shell, session } = await openTerminal(t, fixture);
+  await shell.print(Buffer.alloc(3 * MIB, 'a'));
+  await eventually(() => session.total() === 3 * MIB);
   await visitor.ask({ type: 'attach.shell', shell: 1, offset: 0 });
-  await visitor.until(() => visitor.frames.length > 0);
-  assert.equal(visitor.frames[0]?.offset, 24 * 64 * 1024, 'the gap shows in the offset');
+  const { offset } = await visitor.until(() => visitor.frames[0]);
+  // Output is dropped in the pieces in which it came.
+  assert.ok(offset >= 2 * MIB && offset <= 2 * MIB + 64 * 1024, `the gap shows in the offset ${offset}`);
 });
 
-test('closing a terminal ends its program and every page sees it', async () => {
+test('closing a terminal ends its program and every page sees it', async t => {
   await using fixture = await serverFixture();
-  const [one, two] = [fixture.visit(), fixture.visit()];
-  await one.enter();
-  await two.enter();
-  await one.ask(open);
-  await one.ask({ type: 'shell.close', shell: 1 });
-  assert.equal(fixture.runner.shells[0]?.ended, true);
-  await two.until(() =>
-    two.messages.some(message => message.type === 'shells' && message.shells.length === 0),
+  const other = fixture.visit();
+  await other.enter();
+  const { visitor, shell } = await openTerminal(t, fixture);
+  assert.ok(shell.isRunning());
+  await visitor.ask({ type: 'shell.close', shell: 1 });
+  await eventually(() => !shell.isRunning());
+  await other.until(() =>
+    other.messages.some(message => message.type === 'shells' && message.shells.length === 0),
   );
 });

@@ -6,11 +6,11 @@ import { dirname, join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { ensureBuilder } from '../software/builder/builder.ts';
 import { copySparse } from './disks.ts';
-import { Lab } from './lab.ts';
+import type { Lab } from './lab.ts';
 import { machinePaths } from './paths.ts';
 import type { LabPlan } from './spec.ts';
 import { installFrom, loginOf, refusalOf, start, stickFor } from './testing/real-image.ts';
-import { noLab, planOf } from './testing/support.ts';
+import { closedLab, noLab, planOf } from './testing/support.ts';
 
 /** Large enough for all partitions; the files are sparse. */
 const SETTINGS = { memory: 1024, disk: 30, data: 1 };
@@ -29,7 +29,7 @@ describe('the installer', { skip: noLab, timeout: 3_600_000 }, () => {
 
   before(async () => {
     folder = await mkdtemp(join(tmpdir(), 'kfs-disk-guard-'));
-    lab = new Lab(join(folder, 'lab'));
+    lab = closedLab(join(folder, 'lab'));
     plan = await planOf(folder, 1);
     await lab.up({ plan, settings: SETTINGS });
   });

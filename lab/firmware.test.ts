@@ -5,10 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import { ensureImage } from '../software/os-image/build.ts';
-import { Lab } from './lab.ts';
 import { machinePaths } from './paths.ts';
 import { installImage, type Login, refusalOf, start, stickFor } from './testing/real-image.ts';
-import { noLab, planOf } from './testing/support.ts';
+import { closedLab, noLab, planOf } from './testing/support.ts';
 
 /** Emulated, and beside the other tests of the lab, it takes 5 to 15 minutes. */
 const LIMIT_MS = 30 * 60_000;
@@ -36,7 +35,7 @@ describe("the book's image", { skip: noLab, timeout: 3_600_000 }, () => {
     }, async t => {
       const folder = await mkdtemp(join(tmpdir(), `kfs-firmware-${firmware}-`));
       t.after(() => rm(folder, { recursive: true, force: true }));
-      const lab = new Lab(join(folder, 'lab'));
+      const lab = closedLab(join(folder, 'lab'));
       t.after(() => lab.down({ erase: true }));
       const plan = await planOf(folder, 1, 'qemu');
       // One of them is a machine as they stand on shelves: a second card that leads nowhere, a clock that is off by
@@ -67,7 +66,7 @@ test('a disk with sectors of 4096 bytes is refused before anything is cleared', 
 }, async t => {
   const folder = await mkdtemp(join(tmpdir(), 'kfs-sectors-'));
   t.after(() => rm(folder, { recursive: true, force: true }));
-  const lab = new Lab(join(folder, 'lab'));
+  const lab = closedLab(join(folder, 'lab'));
   t.after(() => lab.down({ erase: true }));
   const plan = await planOf(folder, 1, 'qemu');
   await lab.up({ plan, settings: { backend: 'qemu', memory: 2048, disk: 8, data: 1, sectors: 4096 } });

@@ -7,8 +7,8 @@ import { after, before, describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ensureBuilder } from '../software/builder/builder.ts';
 import { ensureTestImage } from './image/test-image.ts';
-import { Lab } from './lab.ts';
-import { noLab, planOf, sshTo, switchOn } from './testing/support.ts';
+import type { Lab } from './lab.ts';
+import { closedLab, noLab, planOf, sshTo, switchOn } from './testing/support.ts';
 
 /** The smallest installer: writes something to the disk, then restarts. */
 const INSTALLER = `
@@ -34,7 +34,7 @@ describe('a machine without firmware', { skip: noLab, timeout: 3_600_000 }, () =
   before(async () => {
     folder = await mkdtemp(join(tmpdir(), 'kfs-install-test-'));
     image = await ensureTestImage();
-    lab = new Lab(join(folder, 'lab'));
+    lab = closedLab(join(folder, 'lab'));
   });
   after(async () => {
     await lab?.down({ erase: true });

@@ -7,9 +7,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { availableParallelism, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ensureTestImage } from './image/test-image.ts';
-import { Lab } from './lab.ts';
 import { installImage, type Login, start } from './testing/real-image.ts';
-import { noLab, planOf, sshTo, switchOn } from './testing/support.ts';
+import { closedLab, noLab, planOf, sshTo, switchOn } from './testing/support.ts';
 import { ensureKernel } from './uml/kernel.ts';
 
 const MACHINES = 3;
@@ -43,7 +42,7 @@ const line = (what: string, value: string, goal: string): void => {
 async function main(): Promise<void> {
   if (noLab) return console.log(`not run: ${noLab}`);
   const folder = await mkdtemp(join(tmpdir(), 'kfs-lab-bench-'));
-  const lab = new Lab(join(folder, 'lab'));
+  const lab = closedLab(join(folder, 'lab'));
   try {
     await ensureKernel();
     const image = await ensureTestImage();
@@ -81,7 +80,7 @@ async function main(): Promise<void> {
 
 /** The image that the book makes, installed on an empty disk from its stick, then started like any other day. */
 async function realImage(folder: string): Promise<void> {
-  const lab = new Lab(join(folder, 'real'));
+  const lab = closedLab(join(folder, 'real'));
   try {
     const plan = await planOf(folder, 1);
     const machine = plan.machines[0]!;

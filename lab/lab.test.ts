@@ -10,12 +10,12 @@ import { PassThrough } from 'node:stream';
 import { after, before, describe, test } from 'node:test';
 import { attach, LEAVE_KEY } from './attach.ts';
 import { ensureTestImage } from './image/test-image.ts';
-import { Lab } from './lab.ts';
+import type { Lab } from './lab.ts';
 import { keeperPid } from './launch.ts';
 import { machinePaths } from './paths.ts';
 import type { LabPlan } from './spec.ts';
 import { insideLabArgv } from './ssh.ts';
-import { BOOT_LIMIT_MS, noLab, planOf, sshTo, switchOn } from './testing/support.ts';
+import { BOOT_LIMIT_MS, closedLab, noLab, planOf, sshTo, switchOn } from './testing/support.ts';
 
 /** What the host shows of its own network. */
 const hostNetwork = (): string =>
@@ -36,17 +36,6 @@ const processes = (text: string): string[] =>
       }
     })
     .filter(line => line.includes(text));
-
-/** Process numbers of ways out that were given this word. */
-const waysOutOf = (word: string): number[] =>
-  globSync('/proc/[0-9]*/cmdline').flatMap(file => {
-    try {
-      const [program, ...words] = readFileSync(file, 'utf8').split('\0');
-      return /slirp4netns|pasta/.test(program!) && words.includes(word) ? [Number(file.split('/')[2])] : [];
-    } catch {
-      return [];
-    }
-  });
 
 /** Reads more pages, far from each other in memory, than the host has mappings for a process (vm.max_map_count). */
 const MANY_PAGES = `
@@ -115,7 +104,7 @@ describe('a lab', {
   before(async () => {
     folder = await mkdtemp(join(tmpdir(), 'kfs-lab-test-'));
     image = await ensureTestImage();
-    lab = new Lab(join(folder, 'lab'));
+    lab = closedLab(join(folder, 'lab'));
     plan = await planOf(folder, 1);
     network = hostNetwork();
     await lab.up({ plan, settings: { image, memory: 512, disk: 2, data: 1 } });
@@ -277,7 +266,7 @@ describe('a lab', {
   });
 
   test('two machines in one lab have each its own lease, and reach one another', async () => {
-    const pair = new Lab(join(folder, 'pair'));
+    const pair = closedLab(join(folder, 'pair'));
     await mkdir(join(folder, 'two'));
     try {
       const two = await planOf(join(folder, 'two'), 2);
@@ -295,7 +284,7 @@ describe('a lab', {
   });
 
   test('a second lab from another folder has the same addresses and does not meet the first', async () => {
-    const other = new Lab(join(folder, 'other'));
+    const other = closedLab(join(folder, 'other'));
     const twin = await planOf(folder, 1);
     twin.machines[0]!.name = 'twin';
     try {
@@ -308,22 +297,6 @@ describe('a lab', {
     }
     assert.deepEqual(processes(other.paths.root), []);
     assert.equal(await ssh('n1', 'hostname'), 'n1');
-  });
-
-  test('the status says when the way out has ended, and where to read why', async t => {
-    const before = await lab.status();
-    if (!before.up || before.uplink === 'none')
-      return t.skip('this host has no connection to other networks');
-    const [program] = waysOutOf(`/proc/${await keeperPid(lab.paths)}/ns/net`);
-    process.kill(program!, 'SIGKILL');
-    const limit = Date.now() + 10_000;
-    for (let status = before; status.up && status.uplink !== 'none' && Date.now() < limit; ) {
-      await new Promise(resolve => setTimeout(resolve, 50));
-      status = (await lab.status()) as typeof before;
-    }
-    const after = await lab.status();
-    assert.ok(after.up && after.uplink === 'none');
-    assert.match(after.noWayOut!, new RegExp(`^${before.uplink} has ended \\(its log is .*uplink.log\\)$`));
   });
 
   test('waiting for a machine that is off fails with what to do', async () => {
@@ -345,7 +318,7 @@ describe('a lab', {
   });
 
   test('whoever removes the folder of a lab that is up has ended the lab', async () => {
-    const removed = new Lab(join(folder, 'removed', 'lab'));
+    const removed = closedLab(join(folder, 'removed', 'lab'));
     await removed.up({ plan: await planOf(folder, 1), settings: { image, memory: 512, disk: 2, data: 1 } });
     await rm(join(folder, 'removed'), { recursive: true });
     const limit = Date.now() + 30_000;

@@ -11,10 +11,10 @@ import { type About, CheckpointStore, type StateParts } from './checkpoints/stat
 import { blank, ensureDisks, needLabSpace, refuseOtherSizes } from './disks.ts';
 import { type Engine, engineOf, ensureFirmware } from './engine.ts';
 import { type Action, ask, type LabStatus } from './keeper/protocol.ts';
-import { keeperPid, startKeeper, stopKeeper } from './launch.ts';
+import { keeperPid, reloadFirewall, startKeeper, stopKeeper } from './launch.ts';
 import { readBootFile } from './machine/boot.ts';
 import { refuseNoStick } from './machine/stick.ts';
-import { chooseUplink } from './network/uplink.ts';
+import { CLOSED, chooseUplink } from './network/uplink.ts';
 import { ensurePrograms } from './packages.ts';
 import { type LabPaths, labPaths, machinePaths } from './paths.ts';
 import { requireHost } from './probe.ts';
@@ -40,6 +40,8 @@ export interface UpOptions {
   settings?: Partial<LabSettings>;
   /** Keep the machines that the lab had and this plan doesn't name: the plan in force is elsewhere, and may have them. */
   keepOthers?: boolean;
+  /** Whether the lab is cut off from all other networks. Without it, the lab stays as it was. */
+  closed?: boolean;
   report?: Report;
   signal?: AbortSignal;
 }
@@ -55,8 +57,11 @@ const DISKS_PATIENCE_MS = 1000;
 
 export class Lab {
   readonly paths: LabPaths;
+  readonly #engineOf: typeof engineOf;
 
-  constructor(dir: string) {
+  /** `engine` builds the kernel or the emulator. A test that switches no machine on needs neither. */
+  constructor(dir: string, engine = engineOf) {
+    this.#engineOf = engine;
     this.paths = labPaths(dir);
   }
 
@@ -79,17 +84,23 @@ export class Lab {
       checkPlan(plan, settings.backend);
       const spec: Spec = { plan, settings };
       const running = await this.status();
-      if (running.up && (await this.sameAs(spec))) return running;
-      const joining = running.up ? await this.joining(spec) : undefined;
-      if (joining) return await this.add(spec, joining, options);
-      if (running.up) this.refuseWhileOn(running, 'the plan or the settings changed');
+      const closed = options.closed ?? existsSync(this.paths.closed);
+      if (running.up && closed !== Boolean(running.closed))
+        this.refuseWhileOn(running, `${closed ? 'closing' : 'opening'} the lab`);
+      else if (running.up) {
+        const updated = await this.update(running, spec, options);
+        if (updated) return updated;
+        this.refuseWhileOn(running, 'the plan or the settings changed');
+      }
+      if (closed) await replaceFile(this.paths.closed, '');
+      else await rm(this.paths.closed, { force: true });
       await ensurePrograms(report);
       await requireHost();
-      const engine = await engineOf(settings.backend, plan.machines, report, options.signal);
+      const engine = await this.#engineOf(settings.backend, plan.machines, report, options.signal);
       await stopKeeper(this.paths);
       await this.makeMachines(spec, engine);
       report({ phase: 'network', done: 0, total: 1, text: 'starting the network' });
-      await startKeeper(this.paths, { ...spec, uplink: chooseUplink(), ...engine });
+      await startKeeper(this.paths, { ...spec, uplink: closed ? CLOSED : chooseUplink(), ...engine });
       await writeSsh(this.paths, plan.machines);
       await this.remember(spec);
       report({ phase: 'network', done: 1, total: 1, text: 'the network is there' });
@@ -99,9 +110,17 @@ export class Lab {
     }
   }
 
+  /** Adapts a running lab to `spec`. Returns undefined if that takes a restart. */
+  private async update(running: LabStatus, spec: Spec, options: UpOptions): Promise<LabStatus | undefined> {
+    const joining = await this.joining(spec);
+    if (!joining) return undefined;
+    if (running.uplink !== 'none') await reloadFirewall(await this.insidePid(), spec.plan);
+    return (await this.sameAs(spec)) ? running : this.add(spec, joining, options);
+  }
+
   /**
    * Machines that the plan has at its end, and the lab that is up has not. Undefined if more differs than these,
-   * whether the router gives addresses, and the firmware for the first PC.
+   * whether the router gives addresses, the cluster's ranges, and the firmware for the first PC.
    */
   private async joining(spec: Spec): Promise<LabMachine[] | undefined> {
     const before = await this.spec();
@@ -111,7 +130,7 @@ export class Lab {
       const network = { ...plan.network, withoutLeases: undefined };
       return JSON.stringify({
         settings: hasPc ? settings : { ...settings, firmware: undefined },
-        plan: { ...plan, network, machines: plan.machines.slice(0, count) },
+        plan: { network, machines: plan.machines.slice(0, count) },
       });
     };
     return fixed(before) === fixed(spec) ? spec.plan.machines.slice(count) : undefined;
@@ -119,7 +138,12 @@ export class Lab {
 
   /** The machines that are there go on meanwhile. */
   private async add(spec: Spec, joining: LabMachine[], { report, signal }: UpOptions): Promise<LabStatus> {
-    const engine = await engineOf(spec.settings.backend, spec.plan.machines, report ?? (() => {}), signal);
+    const engine = await this.#engineOf(
+      spec.settings.backend,
+      spec.plan.machines,
+      report ?? (() => {}),
+      signal,
+    );
     await this.makeMachines(spec, engine);
     const { withoutLeases } = spec.plan.network;
     const pc = { emulator: engine.emulator, firmware: spec.settings.firmware };
@@ -345,7 +369,8 @@ export class Lab {
   }
 
   private async sameAs(spec: Spec): Promise<boolean> {
-    return JSON.stringify(await this.spec().catch(() => undefined)) === JSON.stringify(spec);
+    const text = ({ plan, settings }: Spec) => JSON.stringify([plan.network, plan.machines, settings]);
+    return text(await this.spec()) === text(spec);
   }
 
   private remember(spec: Spec): Promise<void> {

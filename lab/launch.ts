@@ -5,10 +5,14 @@ import { chmod, lstat, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { KfsError } from '../base/errors.ts';
+import { findProgram } from '../base/host-packages.ts';
 import { startTime } from '../software/builder/cache.ts';
 import { ask, type Launch } from './keeper/protocol.ts';
+import { firewallRules } from './network/firewall.ts';
 import { uplinkArgv, uplinkLog } from './network/uplink.ts';
 import type { LabPaths } from './paths.ts';
+import type { LabPlan } from './spec.ts';
+import { insideLabArgv } from './ssh.ts';
 
 const START_LIMIT_MS = 20_000;
 const STOP_LIMIT_MS = 5_000;
@@ -61,6 +65,17 @@ export async function startKeeper(paths: LabPaths, launch: Launch): Promise<void
     await sleep(20);
   }
   await recordIdentity(paths);
+}
+
+/** Loads the rules from outside, so that they also take effect in a lab whose keeper is of an older version. */
+export async function reloadFirewall(keeper: string, plan: LabPlan): Promise<void> {
+  const { execa } = await import('execa');
+  const [program, ...words] = insideLabArgv(keeper, [findProgram('nft') ?? 'nft', '-f', '-']);
+  const { failed, stderr } = await execa(program!, words, { input: firewallRules(plan), reject: false });
+  if (!failed) return;
+  throw new KfsError('lab-failed', `the lab's firewall couldn't be loaded: ${stderr}`, {
+    next: 'restart the lab: kfs lab down, then kfs lab up',
+  });
 }
 
 /** Adds the start time to the process number, so that a reused number is not taken for the keeper. */

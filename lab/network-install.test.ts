@@ -11,11 +11,11 @@ import { join, resolve } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { Lab } from './lab.ts';
+import type { Lab } from './lab.ts';
 import { isBlank } from './machine/boot.ts';
 import { machinePaths } from './paths.ts';
 import { end, loginConfig } from './testing/installation.ts';
-import { BOOT_LIMIT_MS, noLab } from './testing/support.ts';
+import { BOOT_LIMIT_MS, closedLab, noLab } from './testing/support.ts';
 
 const run = promisify(execFile);
 const KFS = resolve(import.meta.dirname, '..', 'kfs');
@@ -30,7 +30,7 @@ describe('a machine that is installed over the network', { skip: noLab, timeout:
 
   before(async () => {
     state = await mkdtemp(join(tmpdir(), 'kfs-network-install-'));
-    lab = new Lab(join(state, 'lab'));
+    lab = closedLab(join(state, 'lab'));
     await kfs('image', 'build');
     await kfs('lab', 'up', '--no-power');
     await kfs('pki', 'init');

@@ -7,6 +7,8 @@ export interface LabPaths {
   root: string;
   /** Settings and machines that the lab was last brought up with. */
   spec: string;
+  /** Exists while the lab is closed. It isn't part of `spec`, so that neither restoring nor erasing opens the lab. */
+  closed: string;
   machines: string;
   saves: string;
   /** What a restore prepares before it puts anything in its place. */
@@ -46,6 +48,7 @@ export function labPaths(dir: string, run: string = runFolder(resolve(dir))): La
   return {
     root,
     spec: at('lab.json'),
+    closed: at('closed'),
     machines: at('machines'),
     saves: at('saves'),
     restoring: at('restore.draft'),

@@ -11,11 +11,11 @@ import { join, resolve } from 'node:path';
 import { describe, type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { Lab } from './lab.ts';
+import type { Lab } from './lab.ts';
 import { isBlank } from './machine/boot.ts';
 import { machinePaths } from './paths.ts';
 import { end, loginConfig } from './testing/installation.ts';
-import { noLab } from './testing/support.ts';
+import { closedLab, noLab } from './testing/support.ts';
 
 const run = promisify(execFile);
 const KFS = resolve(import.meta.dirname, '..', 'kfs');
@@ -96,7 +96,7 @@ describe('a bare PC on the network', { skip, timeout: 2 * LIMIT_MS }, () => {
 async function barePcs(t: TestContext, names: string[], firmware: string, ...options: string[]) {
   const state = await mkdtemp(join(tmpdir(), `kfs-pxe-${firmware}-`));
   t.after(() => rm(state, { recursive: true, force: true }));
-  const lab = new Lab(join(state, 'lab'));
+  const lab = closedLab(join(state, 'lab'));
   t.after(() => lab.down({ erase: true }));
   const kfs = kfsIn(state);
   await kfs('image', 'build');

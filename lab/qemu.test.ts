@@ -5,9 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { ensureTestImage } from './image/test-image.ts';
-import { Lab } from './lab.ts';
 import { FIRMWARES } from './spec.ts';
-import { noLab, planOf, sshTo, switchOn } from './testing/support.ts';
+import { closedLab, noLab, planOf, sshTo, switchOn } from './testing/support.ts';
 
 describe('a machine with firmware', { skip: noLab, timeout: 3_600_000 }, () => {
   let folder: string;
@@ -25,7 +24,7 @@ describe('a machine with firmware', { skip: noLab, timeout: 3_600_000 }, () => {
     test(`boots the disk by ${firmware}, answers by its lease, and shuts down by its button`, {
       skip,
     }, async () => {
-      const lab = new Lab(join(folder, firmware));
+      const lab = closedLab(join(folder, firmware));
       const settings = { backend: 'qemu', firmware, image, memory: 1024, disk: 2, data: 1 } as const;
       try {
         await lab.up({ plan: await planOf(folder, 1, 'qemu'), settings });

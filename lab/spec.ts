@@ -5,6 +5,7 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { parse } from 'yaml';
+import { z } from 'zod';
 import { KfsError } from '../base/errors.ts';
 import type { Quirks } from './quirks.ts';
 
@@ -35,6 +36,8 @@ export interface LabNetwork {
 export interface LabPlan {
   network: LabNetwork;
   machines: LabMachine[];
+  /** The ranges of pods and Services, which the router doesn't forward. Older versions didn't note them. */
+  clusterRanges?: string[];
 }
 
 export const BACKENDS = ['uml', 'qemu'] as const;
@@ -110,6 +113,8 @@ export async function readPlan(file: string): Promise<LabPlan> {
 
 interface Raw {
   domain?: string;
+  pods?: string;
+  services?: string;
   network?: { subnet?: string; router?: string; workstation?: string; devices?: string };
   api?: { name?: string; address?: string };
   mirror?: { port?: number };
@@ -132,8 +137,12 @@ function fromRaw(plan: Raw): LabPlan {
       disk: machine.disk ?? '',
       data: machine.data ?? [],
     })),
+    clusterRanges: [plan.pods ?? '10.244.0.0/16', plan.services ?? '10.96.0.0/16'].filter(isRange),
   };
 }
+
+/** Nothing else may get into the firewall's rules. No step runs with a plan whose range is invalid. */
+const isRange = (text: string): boolean => z.cidrv4().safeParse(text).success;
 
 /** `52-54-00-AB-CD-EF` and the other forms that a plan may have, as the router writes them. */
 const normalMac = (text: string): string =>

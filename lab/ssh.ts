@@ -9,9 +9,8 @@ import type { LabMachine } from './spec.ts';
  * user one is `root` in there, and still oneself outside.
  */
 export function insideLabArgv(keeperPid: string, command: string[]): string[] {
-  const user = process.getuid?.() === 0 ? ['-U'] : ['-U', '--preserve-credentials'];
   const nsenter = findProgram('nsenter') ?? 'nsenter';
-  return [nsenter, '-t', keeperPid, ...user, '-m', '-n', '--', ...command];
+  return [nsenter, '-t', keeperPid, '-U', '--preserve-credentials', '-m', '-n', '--', ...command];
 }
 
 /**

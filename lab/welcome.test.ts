@@ -12,10 +12,10 @@ import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { PARTS } from '../runner/pki/entry.ts';
-import { Lab } from './lab.ts';
+import type { Lab } from './lab.ts';
 import { proposePlan } from './spec.ts';
 import { end } from './testing/installation.ts';
-import { noLab, planOf } from './testing/support.ts';
+import { closedLab, noLab, planOf } from './testing/support.ts';
 
 const run = promisify(execFile);
 const KFS = resolve(import.meta.dirname, '..', 'kfs');
@@ -37,7 +37,7 @@ test('a welcome machine joins the plan, and answers at its address there under i
   await kfs('run', ...STEPS);
   await kfs('install', 'boot', '--out', join(state, 'network'));
 
-  const lab = new Lab(join(state, 'lab'));
+  const lab = closedLab(join(state, 'lab'));
   t.after(() => lab.down({ erase: true }));
   const folder = await mkdtemp(join(state, 'there-'));
   const there = await planOf(folder, 2);

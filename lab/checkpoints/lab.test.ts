@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { ensureTestImage } from '../image/test-image.ts';
-import { Lab } from '../lab.ts';
-import { noLab, planOf, sshTo, switchOn } from '../testing/support.ts';
+import type { Lab } from '../lab.ts';
+import { closedLab, noLab, planOf, sshTo, switchOn } from '../testing/support.ts';
 import { CheckpointStore } from './states.ts';
 
 describe('a lab that is kept', { skip: noLab, timeout: 1_200_000 }, () => {
@@ -23,7 +23,7 @@ describe('a lab that is kept', { skip: noLab, timeout: 1_200_000 }, () => {
     image = await ensureTestImage();
     states = new CheckpointStore(join(folder, 'kept'));
     await mkdir(join(folder, 'state'));
-    lab = new Lab(join(folder, 'state', 'lab'));
+    lab = closedLab(join(folder, 'state', 'lab'));
     await lab.up({ plan: await planOf(folder, 2), settings: { image, memory: 512, disk: 2, data: 1 } });
     await Promise.all(['n1', 'n2'].map(name => switchOn(lab, name)));
   });

@@ -21,7 +21,8 @@ import { KfsError } from '../../base/errors.ts';
 import { findProgram } from '../../base/host-packages.ts';
 import { serveMirror } from '../../software/serve.ts';
 import { Balance } from '../machine/balance.ts';
-import { bridgeBatch, dnsmasqConfig, natRules, tapBatch } from '../network/router.ts';
+import { firewallRules } from '../network/firewall.ts';
+import { bridgeBatch, dnsmasqConfig, tapBatch } from '../network/router.ts';
 import { serveTime } from '../network/time.ts';
 import { wayOut } from '../network/uplink.ts';
 import { labPaths } from '../paths.ts';
@@ -49,8 +50,8 @@ function command(argv: string[], input?: string): void {
 function raiseNetwork(): void {
   command(['ip', '-batch', '-'], bridgeBatch(plan.network, plan.machines));
   if (launch.uplink.kind !== 'none') {
+    command(['nft', '-f', '-'], firewallRules(plan));
     writeFileSync('/proc/sys/net/ipv4/ip_forward', '1');
-    command(['nft', '-f', '-'], natRules(plan.network));
   }
   startRouter();
 }
@@ -135,6 +136,7 @@ function labStatus(): LabStatus {
     backend,
     engine,
     ...wayOut(launch.uplink, paths),
+    closed: launch.uplink.closed === true,
     network: plan.network,
     machines: list,
   };

@@ -65,6 +65,8 @@ export interface LabStatus {
   uplink: Uplink['kind'];
   /** Why there is no way out. */
   noWayOut?: string;
+  /** Started with `--closed`. The keeper of an older version doesn't say. */
+  closed?: boolean;
   network: LabPlan['network'];
   machines: MachineStatus[];
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { LabNetwork } from '../spec.ts';
-import { bridgeBatch, dnsmasqConfig, natRules, netmask } from './router.ts';
+import { bridgeBatch, dnsmasqConfig, netmask } from './router.ts';
 import { chooseUplink, uplinkArgv } from './uplink.ts';
 
 const network: LabNetwork = {
@@ -42,10 +42,6 @@ test('router and workstation have their addresses on the bridge, and each machin
   assert.match(batch, /^addr add 10\.9\.0\.1\/23 dev br0$/m);
   assert.match(batch, /^addr add 10\.9\.0\.2\/23 dev br0$/m);
   assert.match(batch, /^tuntap add tap0 mode tap$/m);
-});
-
-test('only what leaves the subnet is translated', () => {
-  assert.match(natRules(network), /ip saddr 10\.9\.0\.0\/23 ip daddr != 10\.9\.0\.0\/23 masquerade/);
 });
 
 test('netmasks of common lengths', () => {

@@ -1,4 +1,4 @@
-/** The $50 router, as texts: the bridge with its addresses, leases and names, and the way out. Pure functions. */
+/** The $50 router, as texts: the bridge with its addresses, leases, and names. Pure functions. */
 import type { LabMachine, LabNetwork } from '../spec.ts';
 
 export const BRIDGE = 'br0';
@@ -23,24 +23,6 @@ export function bridgeBatch(network: LabNetwork, machines: LabMachine[]): string
 /** The socket of one machine in the router's switch. */
 export const tapBatch = (index: number): string =>
   `tuntap add ${tapName(index)} mode tap\nlink set ${tapName(index)} master ${BRIDGE} up`;
-
-/**
- * Input of `nft -f -`. The second chain is for pasta: it emits segments without flags that connection tracking
- * calls invalid; unless they are dropped the namespace answers them with a reset.
- */
-export function natRules(network: LabNetwork): string {
-  return `table ip kfs_lab {
-  chain out {
-    type nat hook postrouting priority srcnat
-    ip saddr ${network.subnet} ip daddr != ${network.subnet} masquerade
-  }
-  chain in {
-    type filter hook input priority filter
-    ct state invalid drop
-  }
-}
-`;
-}
 
 /**
  * dnsmasq.conf: static leases by MAC only, names of the machines, the router as gateway and name server. `leases` is

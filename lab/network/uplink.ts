@@ -13,16 +13,22 @@ export interface Uplink {
   dns?: string;
   /** Shown when there is none. */
   why?: string;
+  /** There is none because the user wants none. */
+  closed?: true;
 }
 
 /** slirp's own name server; pasta is told to answer at the same address. */
-const DNS = '10.0.2.3';
+export const UPLINK_DNS = '10.0.2.3';
+export const UPLINK_DEVICE = 'uplink0';
+
+/** A closed lab has no device that leads out of its namespace, so it doesn't depend on a firewall rule. */
+export const CLOSED: Uplink = { kind: 'none', why: 'the lab is closed', closed: true };
 
 export function chooseUplink(has: (program: string) => string | undefined = findProgram): Uplink {
   if (!has('nft'))
     return { kind: 'none', why: "nft isn't installed, so the machines can't reach other networks" };
-  if (has('slirp4netns')) return { kind: 'slirp4netns', dns: DNS };
-  if (has('pasta')) return { kind: 'pasta', dns: DNS };
+  if (has('slirp4netns')) return { kind: 'slirp4netns', dns: UPLINK_DNS };
+  if (has('pasta')) return { kind: 'pasta', dns: UPLINK_DNS };
   return {
     kind: 'none',
     why: "neither slirp4netns nor pasta is installed, so the machines can't reach other networks",
@@ -42,7 +48,7 @@ export function uplinkArgv(uplink: Uplink, pid: string): string[] {
       '--mtu=1500',
       '--disable-host-loopback',
       ...where,
-      'uplink0',
+      UPLINK_DEVICE,
     ];
   }
   if (uplink.kind === 'pasta') {
@@ -55,9 +61,9 @@ export function uplinkArgv(uplink: Uplink, pid: string): string[] {
       '--config-net',
       ...user,
       '-I',
-      'uplink0',
+      UPLINK_DEVICE,
       '--dns-forward',
-      DNS,
+      UPLINK_DNS,
       ...none,
       ...where,
     ];

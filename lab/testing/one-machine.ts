@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before } from 'node:test';
 import { ensureTestImage } from '../image/test-image.ts';
-import { Lab } from '../lab.ts';
-import { planOf, switchOn } from './support.ts';
+import type { Lab } from '../lab.ts';
+import { closedLab, planOf, switchOn } from './support.ts';
 
 export function withOneMachine(
   name: string,
@@ -16,7 +16,7 @@ export function withOneMachine(
   before(async () => {
     folder = await mkdtemp(join(tmpdir(), `kfs-${name}-`));
     const image = await ensureTestImage();
-    lab = new Lab(join(folder, 'lab'));
+    lab = closedLab(join(folder, 'lab'));
     await lab.up({ plan: await planOf(folder, 1), settings: { image, memory: 512, disk: 2, data: 1 } });
     await switchOn(lab, 'n1');
     ready({ folder, lab, image });

@@ -3,7 +3,8 @@ import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import type { Lab } from '../lab.ts';
+import { replaceFile } from '../../base/replace-file.ts';
+import { Lab } from '../lab.ts';
 import type { BootFile } from '../machine/boot.ts';
 import { probe } from '../probe.ts';
 import { type Backend, type LabPlan, proposePlan, readPlan } from '../spec.ts';
@@ -16,6 +17,13 @@ export const BOOT_LIMIT_MS = 240_000;
 const lacks = probe().find(finding => finding.needed && !finding.ok);
 /** For `skip` of a test: the reason, where no lab can be. */
 export const noLab: string | false = lacks ? `this host can't run a lab: ${lacks.why}` : false;
+
+/** A lab that is closed whichever command starts it, so that a test's packets never reach the host's network. */
+export function closedLab(dir: string): Lab {
+  const lab = new Lab(dir);
+  replaceFile(lab.paths.closed, '', 0o600);
+  return lab;
+}
 
 export async function planOf(folder: string, count: number, backend: Backend = 'uml'): Promise<LabPlan> {
   const file = join(folder, 'cluster.yaml');

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { after, afterEach, before, describe, test } from 'node:test';
 import { promisify } from 'node:util';
-import { noLab } from '../../lab/testing/support.ts';
+import { closedLab, noLab } from '../../lab/testing/support.ts';
 import { takeLock } from '../../software/builder/cache.ts';
 import type { LabPreparation } from '../protocol/messages.ts';
 import { addressOf, Visitor } from '../server/testing/visitor.ts';
@@ -66,6 +66,7 @@ describe('the lab behind the book', { skip: noLab, timeout: 1_800_000 }, () => {
     dir = await mkdtemp(join(tmpdir(), 'kfs-start-lab-'));
     state = join(dir, 'state');
     plan = join(state, 'cluster.yaml');
+    closedLab(join(state, 'lab'));
   });
   afterEach(async () => {
     await end();

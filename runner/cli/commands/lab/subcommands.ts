@@ -77,6 +77,7 @@ interface UpFlags extends Quirks {
   disk?: number;
   data?: number;
   image?: string;
+  closed?: boolean;
   power: boolean;
 }
 
@@ -99,6 +100,8 @@ function registerLife(lab: Command, around: Around): void {
       '--image <dir>',
       'what the machines boot: a directory with boot.json, "test" for a small Debian, or "none" (the next `up` uses it again)',
     )
+    .option('--closed', 'forward nothing to other networks, and resolve no outside name (until --no-closed)')
+    .option('--no-closed', 'let the machines reach public addresses again')
     .option('--no-power', "don't switch the machines on")
     .action(async (flags: UpFlags, command: Command) => up(around(command), flags));
   addQuirks(command);
@@ -122,7 +125,7 @@ function registerLife(lab: Command, around: Around): void {
 async function up(where: Surroundings, flags: UpFlags): Promise<void> {
   const lab = new Lab(where.dir);
   const report = reporter(where.json);
-  const { power, machines, image, ...rest } = flags;
+  const { power, machines, image, closed, ...rest } = flags;
   const before = await lab.spec().catch(() => undefined);
   if (!existsSync(where.plan)) {
     const sshConfig = relative(dirname(where.plan), lab.paths.sshConfig);
@@ -145,7 +148,7 @@ async function up(where: Surroundings, flags: UpFlags): Promise<void> {
   refuseQuirks(flags, flags.backend ?? before?.settings.backend ?? 'uml');
   if (image) settings.image = await imageFolder(image, report);
   const plan = await readPlan(where.plan);
-  const status = await lab.up({ plan, keepOthers: where.planIsHandedOver, settings, report });
+  const status = await lab.up({ plan, keepOthers: where.planIsHandedOver, settings, closed, report });
   if (power) await powerOnReady(lab, status, report);
   printStatus(await lab.status(), where.json);
 }

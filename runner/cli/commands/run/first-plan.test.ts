@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { noLab } from '../../../../lab/testing/support.ts';
+import { closedLab, noLab } from '../../../../lab/testing/support.ts';
 import { compileBook } from '../../../book/compile.ts';
 import type { Selection } from '../../../run/runner.ts';
 import { openDesk } from '../../../run/testing/desk.ts';
@@ -72,7 +72,8 @@ test('--lab makes the plan that the lab accepts, and nothing becomes stale by it
   skip: noLab,
   timeout: 1_800_000,
 }, t => {
-  const { kfs, plan } = openState(t);
+  const { state, kfs, plan } = openState(t);
+  closedLab(join(state, 'lab'));
   const first = kfs('run', '--lab', '--to', 'plan-env');
   assert.equal(first.status, 0, first.said);
   assert.match(readFileSync(plan, 'utf8'), /disk: \/dev\/ubda[\s\S]*power: lab/);

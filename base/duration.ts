@@ -1,11 +1,32 @@
 /** Durations: as the book writes them, and as people read them. */
 
-const UNITS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 } as const;
+const UNITS: [RegExp, number][] = [
+  [/^(d|days?)$/, 86_400_000],
+  [/^(h|hrs?|hours?)$/, 3_600_000],
+  [/^(m|mins?|minutes?)$/, 60_000],
+  [/^(s|secs?|seconds?)$/, 1000],
+  [/^ms$/, 1],
+];
 
-/** Of a whole number and one unit, `500ms`, `30s`, `2m`, `1h`: milliseconds, or null when the text is no duration. */
+/** A comma before three digits could separate thousands, so it isn't read as a decimal comma. */
+const PART = /(\d{1,9}(?:\.\d+|,\d{1,2})?|\.\d+)\s*([a-z]+)\s*/gy;
+
+/**
+ * Numbers with units, the largest unit first: `30s`, `90min`, `1.5h`, `1h30m`, `1 hour 30 minutes`. Returns
+ * milliseconds, or null when the text is no duration.
+ */
 export function parseDuration(text: string): number | null {
-  const match = /^(\d{1,9})(ms|s|m|h)$/.exec(text);
-  return match ? Number(match[1]) * UNITS[match[2] as keyof typeof UNITS] : null;
+  const written = text.trim().toLowerCase();
+  if (written === '' || written.replace(PART, '') !== '') return null;
+  let total = 0;
+  let previous = Infinity;
+  for (const [, number = '', name = ''] of written.matchAll(PART)) {
+    const unit = UNITS.find(([names]) => names.test(name))?.[1];
+    if (unit === undefined || unit >= previous) return null;
+    total += Number(number.replace(',', '.')) * unit;
+    previous = unit;
+  }
+  return Math.round(total);
 }
 
 /** `340 ms`, `2.1 s`, `45 s`, `4 min 5 s`, `12 min`, `1 h 5 min`: the longer, the less exact. */

@@ -3,6 +3,7 @@ import { KfsError } from '../../base/errors.ts';
 import type { Captured } from '../machine/machine.ts';
 import { machineNamed } from '../machine/named.ts';
 import { environmentFor } from '../plan/environment.ts';
+import { noProxyFor } from '../plan/no-proxy.ts';
 import { type Plan, subjectsOf } from '../plan/plan.ts';
 import { BOOK_FOLDER, type StatePaths } from '../state.ts';
 import { type Benchmark, type Control, scriptOf } from './controls.ts';
@@ -37,6 +38,7 @@ export async function showControls(
   async function showOn(host: string): Promise<Shown[]> {
     const machine = machineNamed(host, paths);
     const env = environmentFor(plan, paths, host, { checkout: BOOK_FOLDER });
+    if (host === 'workstation') Object.assign(env, noProxyFor(env, process.env));
     const results: Shown[] = [];
     try {
       for (const control of controls.filter(({ on }) => subjectsOf(plan, on).includes(host))) {

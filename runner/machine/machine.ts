@@ -9,7 +9,7 @@ export interface Job {
   id: string;
   /** Run as `bash -euo pipefail` of this text. */
   script: string;
-  /** Exported to the script, in this order; the names match /^[A-Z_][A-Z0-9_]*$/. */
+  /** Exported to the script, in this order; the names match /^[A-Z_][A-Z0-9_]*$/, or are `no_proxy`. */
   env: Record<string, string>;
   timeoutMs: number;
   size: Size;

@@ -1,7 +1,7 @@
 /** How values and bytes are written for the supervisor's shell. Pure. */
 import { shellQuote } from '../../base/shell-word.ts';
 
-const NAME = /^[A-Z_][A-Z0-9_]*$/;
+const NAME = /^([A-Z_][A-Z0-9_]*|no_proxy)$/;
 
 /** `export NAME='value'` lines, in order. */
 export function exportLines(env: Record<string, string>): string {

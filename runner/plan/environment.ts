@@ -4,6 +4,7 @@ import { delimiter } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
 import { shellQuote } from '../../base/shell-word.ts';
 import type { StatePaths } from '../state.ts';
+import { renderNoProxy } from './no-proxy.ts';
 import type { Plan } from './plan.ts';
 import { CLUSTER_VARIABLES, MACHINE_VARIABLES, WORKSTATION_VARIABLES } from './variables.ts';
 
@@ -64,9 +65,11 @@ function machineOf(plan: Plan | null, name: string) {
  * entries are written, as an addition to the PATH of the shell that sources it, once however often.
  */
 export function renderEnv(env: Record<string, string>): string {
-  return Object.entries(env)
+  const exports = Object.entries(env)
     .map(([name, value]) => (name === 'PATH' ? renderPath(value) : `export ${name}=${shellQuote(value)}\n`))
     .join('');
+  const onWorkstation = 'KFS_STATE' in env;
+  return onWorkstation ? exports + renderNoProxy(env) : exports;
 }
 
 function renderPath(path: string): string {

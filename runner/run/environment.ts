@@ -1,6 +1,7 @@
 /** What a step sees, and which of it the journal keeps. */
 import type { Step } from '../book/manifest.ts';
 import { environmentFor } from '../plan/environment.ts';
+import { noProxyFor } from '../plan/no-proxy.ts';
 import type { Plan } from '../plan/plan.ts';
 import { BOOK_FOLDER, type StatePaths } from '../state.ts';
 import type { Inputs } from './derive.ts';
@@ -13,7 +14,8 @@ export function environmentOf(
   subject: string,
 ): Record<string, string> {
   const on = hostOf(step, subject) === 'workstation' ? 'workstation' : 'machine';
-  return environmentFor(plan, paths, subject, { checkout: BOOK_FOLDER, on });
+  const env = environmentFor(plan, paths, subject, { checkout: BOOK_FOLDER, on });
+  return on === 'workstation' ? { ...env, ...noProxyFor(env, process.env) } : env;
 }
 
 /** The values of the variables that a step uses; one environment a subject and host is made, once. */

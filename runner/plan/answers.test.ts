@@ -108,3 +108,15 @@ test('every answer reaches the file', () => {
   const [machine] = plan?.machines ?? [];
   assert.deepEqual([plan?.mirror.port, machine?.power, machine?.contents], [8081, 'lab', 'erase']);
 });
+
+test('data disks can be none, and their names can contain signs', () => {
+  for (const text of ['data=', 'data=none', ' Data = None, '])
+    assert.deepEqual(parseMachine(text), { data: [] });
+  const disk = '/dev/disk/by-id/usb-X+_#1=2';
+  assert.deepEqual(parseMachine(`data=${disk}+/dev/sdb+sdc`).data, [disk, '/dev/sdb', 'sdc']);
+});
+
+test('a value without its key gets advice that fits it', () => {
+  assert.throws(() => parseMachine('52:54:00:00:00:01'), { next: 'write `mac=52:54:00:00:00:01`' });
+  assert.throws(() => parseMachine('roles=storage,node'), { next: /join several values with `\+`/ });
+});

@@ -2,7 +2,7 @@
 import { networkInterfaces } from 'node:os';
 import { KfsError } from '../../base/errors.ts';
 import { contains, formatAddress, parseAddress, parseRange } from './addresses.ts';
-import { normalMac } from './fields.ts';
+import { mac, normalMac } from './fields.ts';
 import type { PlanPath } from './issue.ts';
 import { ROLES, type Role } from './plan.ts';
 import type { WrittenPlan } from './schema.ts';
@@ -36,20 +36,40 @@ const MACHINE_FORM =
 /** `name=n1,mac=…,address=…,disk=…,data=a+b,roles=etcd+control`; data and roles are lists, by `+`. */
 export function parseMachine(text: string): Partial<WrittenMachine> {
   const machine: Record<string, unknown> = {};
-  for (const part of text.split(',').filter(Boolean)) {
-    const [, key, value] = /^\s*([a-z]+)=(.+?)\s*$/.exec(part) ?? [];
-    if (!key || !value || !MACHINE_KEYS.some(known => known === key)) {
-      throw new KfsError('usage', `\`${part}\` isn't a valid part of --machine`, {
-        next: `write it like \`--machine ${MACHINE_FORM}\``,
+  const parts = text
+    .split(',')
+    .map(part => part.trim())
+    .filter(Boolean);
+  for (const part of parts) {
+    const [, written = '', value = ''] = /^([a-z]+)\s*=\s*(.*)$/i.exec(part) ?? [];
+    const key = MACHINE_KEYS.find(known => known === written.toLowerCase());
+    if (!key || (value === '' && key !== 'data'))
+      throw new KfsError('usage', `\`${part}\` isn't a valid part of a machine`, {
+        next: adviceFor(part, written),
       });
-    }
     if (key in machine)
-      throw new KfsError('usage', `--machine ${text} contains \`${key}\` twice`, {
+      throw new KfsError('usage', `the machine ${text} contains \`${key}\` twice`, {
         next: 'write each key once, and join several data disks or roles with `+`',
       });
-    machine[key] = key === 'data' || key === 'roles' ? value.split('+') : value;
+    machine[key] = key === 'data' ? dataDisks(value) : key === 'roles' ? value.split(/\s*\+\s*/) : value;
   }
   return machine as Partial<WrittenMachine>;
+}
+
+/** A name below /dev/disk contains the disk's model, which can have a `+` of its own. */
+function dataDisks(value: string): string[] {
+  if (['', 'none', '[]'].includes(value.toLowerCase())) return [];
+  return value
+    .split(/\s*\+\s*(?=\/)/)
+    .flatMap(disk => (disk.startsWith('/dev/disk/') ? disk : disk.split('+')));
+}
+
+function adviceFor(part: string, key: string): string {
+  if (mac.safeParse(part).success) return `write \`mac=${part}\``;
+  if (part.startsWith('/dev/') || ROLES.some(role => role === part))
+    return 'name the key, and join several values with `+`: `data=/dev/sdb+/dev/sdc,roles=storage+node`';
+  if (key) return `write one of these keys with a value: ${MACHINE_KEYS.join(', ')}`;
+  return `write a machine like this: \`${MACHINE_FORM}\``;
 }
 
 /** Flags without which there can be no plan. */
@@ -72,7 +92,8 @@ export function planFrom(answers: Answers): WrittenPlan {
   const machines = (answers.machine ?? []).map(completeMachine);
   const router = answers.router ?? defaultRouter(subnet);
   const workstation = answers.workstation ?? ownAddress(subnet) ?? '';
-  const taken = [router, workstation, ...machines.map(machine => machine.address)];
+  const servers = [...(answers.dns ?? []), ...(answers.time ?? [])];
+  const taken = [router, workstation, ...servers, ...machines.map(machine => machine.address)];
   return {
     name: answers.name ?? 'home',
     domain: answers.domain ?? 'kfs.home.arpa',

@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { composePlan } from './compose.ts';
-import { editPlan, type PlanEdit, planDigest, savePlan } from './edit.ts';
+import { createPlan, editPlan, type PlanEdit, planDigest, savePlan } from './edit.ts';
 import { ONE, THREE } from './testing/plans.ts';
 
 const HAND = `# my cluster
@@ -153,9 +153,12 @@ for (const [why, edit, gone, come] of EDITS) {
   });
 }
 
-test('a removed machine takes its lines and the comment above it, and leaves the others', () => {
-  const { text } = editPlan(HAND, [{ removeMachine: 'n2' }], 'cluster.yaml');
-  assert.equal(text, HAND.replace(/ {2}# the second[\s\S]*vda\n\n/, '\n'));
+test('a removed machine takes the comment above it only if that is about no other', () => {
+  const without = (comment: string) =>
+    editPlan(HAND.replace('the second', comment), [{ removeMachine: 'n2' }], 'c').text;
+  assert.equal(without('n2 is borrowed'), HAND.replace(/ {2}# the second[\s\S]*vda\n\n/, '\n'));
+  for (const comment of ['rack 2', 'n2 and n1 share a fuse', '- name: attic', 'a sentence about\n  # n2'])
+    assert.ok(without(comment).endsWith(`  # ${comment}\n\n# the end\n`), comment);
 });
 
 test('a removed first machine leaves the comment on the list', () => {
@@ -284,7 +287,11 @@ test('a save replaces the file as a whole and keeps its mode and its link', t =>
   assert.equal(readFileSync(file, 'utf8'), THREE);
   assert.equal(statSync(file).mode & 0o777, 0o640);
   assert.ok(lstatSync(link).isSymbolicLink());
-  assert.deepEqual(readdirSync(join(file, '..')).sort(), ['cluster.yaml', 'cluster.yaml.link']);
+  assert.deepEqual(readdirSync(join(file, '..')).sort(), [
+    '.cluster.yaml.lock',
+    'cluster.yaml',
+    'cluster.yaml.link',
+  ]);
 });
 
 test('a save over a text that someone else has changed is refused, and changes nothing', t => {
@@ -292,4 +299,10 @@ test('a save over a text that someone else has changed is refused, and changes n
   writeFileSync(file, `${ONE}# another hand\n`);
   assert.throws(() => savePlan(file, THREE, planDigest(ONE)), { code: 'refused' });
   assert.equal(readFileSync(file, 'utf8'), `${ONE}# another hand\n`);
+});
+
+test('a first plan replaces no other', t => {
+  const file = planFile(t);
+  assert.throws(() => createPlan(file, THREE, 0o600), { code: 'refused' });
+  assert.equal(readFileSync(file, 'utf8'), ONE);
 });

@@ -3,12 +3,13 @@
  * replaced, so that comments, order and alignment stay.
  */
 import { createHash } from 'node:crypto';
-import { realpathSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { KfsError } from '../../base/errors.ts';
+import { replaceFile } from '../../base/replace-file.ts';
 import type { PlanPath } from './issue.ts';
 import { type ParsedPlan, parsePlan, readPlanText } from './load.ts';
+import { withPlanLock } from './lock.ts';
 import { removePath, setPath } from './splice.ts';
-import { writeWhole } from './write.ts';
 import { plainData } from './yaml-text.ts';
 
 /** A value of null removes the field, or the item of a list; a path one past a list's end adds to it. */
@@ -38,23 +39,47 @@ function applyEdit(text: string, edit: PlanEdit): string {
     return empty ? removePath(text, edit.path) : setPath(text, edit.path, edit.value);
   }
   if ('addMachine' in edit) return setPath(text, ['machines', machineNames(text).length], edit.addMachine);
-  const index = machineNames(text).indexOf(edit.removeMachine);
-  if (index >= 0) return removePath(text, ['machines', index]);
+  const names = machineNames(text);
+  const index = names.indexOf(edit.removeMachine);
+  // Any other comment may be a heading for several machines, or a machine that is commented out.
+  const isOwn = (comment: string): boolean => {
+    const [first, ...others] = comment.trim().split(/[^\w-]+/);
+    return first === edit.removeMachine && !others.some(word => names.includes(word));
+  };
+  if (index >= 0) return removePath(text, ['machines', index], isOwn);
   throw new KfsError('refused', `the plan has no machine ${edit.removeMachine}`, { next: 'reload the page' });
 }
 
 /** Read leniently: the text may be wrong in other places, which is what is being corrected. */
-function machineNames(text: string): unknown[] {
+export function machineNames(text: string): unknown[] {
   const machines = plainData(text).machines;
   return Array.isArray(machines) ? machines.map(machine => machine?.name) : [];
 }
 
 /** Replaces the file as a whole, keeping its mode; `seen` is the digest of the text that the edits began from. */
 export function savePlan(file: string, text: string, seen: string): void {
+  withPlanLock(file, () => {
+    assertSavable(file, text, seen);
+    replaceFile(file, text);
+  });
+}
+
+/** Writes a first plan. Refuses if another one has appeared, for example while a person answered questions. */
+export function createPlan(file: string, text: string, mode: number): void {
+  withPlanLock(file, () => {
+    if (existsSync(file) && readPlanText(file).trim() !== '')
+      throw new KfsError('refused', `there is a plan already: ${file}`, {
+        next: 'edit that plan, or move it away first',
+      });
+    replaceFile(file, text, mode);
+  });
+}
+
+function assertSavable(file: string, text: string, seen: string): void {
   const now = readPlanText(file);
   if (planDigest(now) !== seen) {
     throw new KfsError('refused', `${file} has changed since you opened it`, {
-      next: 'reload the page to see the new text, then repeat your change',
+      next: 'repeat the command, or reload the page and repeat your change',
     });
   }
   if (text.includes('\ufffd')) {
@@ -62,10 +87,8 @@ export function savePlan(file: string, text: string, seen: string): void {
       'refused',
       `${file} isn't in UTF-8, so saving it would damage letters in its comments`,
       {
-        next: 'save it as UTF-8 in your editor, then reload the page',
+        next: 'save it as UTF-8 in your editor, then repeat your change',
       },
     );
   }
-  const target = realpathSync(file); // a link stays a link
-  writeWhole(target, text, statSync(target).mode & 0o777);
 }

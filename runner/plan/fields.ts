@@ -116,16 +116,28 @@ function macProblem(text: string): string | undefined {
   return undefined;
 }
 
-export const disk = text(/^\/dev\/.+$/).refine(
-  text => /^\/dev(\/[A-Za-z0-9_][A-Za-z0-9_.:+@-]*)+$/.test(text), // one spelling for each, so that doubles are seen
-  {
+/** The ASCII characters that udev leaves in a name. Steps use the names without quotes, so no others are safe. */
+const NOT_IN_DISK = /[^/\w#+.:=@-]/u;
+
+export const disk = text(/^\/dev\/.+$/)
+  .refine(text => !text.startsWith('/dev/') || !NOT_IN_DISK.test(text), {
+    error: ({ input }) =>
+      say(
+        `${quoted(input)} contains the character ${quoted(NOT_IN_DISK.exec(String(input)))}, which kfs can't use in the name of a disk`,
+        'use a name with only letters, digits, and `#+-.:=@_` (`ls -l /dev/disk/by-id` on the machine lists several for most disks)',
+      ),
+    abort: true,
+  })
+  // One spelling for each, so that doubles are seen.
+  .refine(text => /^\/dev(\/[^/.][^/]*)+$/.test(text), {
     error: ({ input }) =>
       say(
         `${quoted(input)} is not the path of a disk`,
-        'write a path below /dev, such as `/dev/sda` or `/dev/disk/by-id/…`',
+        String(input).startsWith('/dev/')
+          ? "end the path with the disk's name, and leave out `//`, `/.`, and `/..`"
+          : 'write a path below /dev, such as `/dev/sda` or `/dev/disk/by-id/…`',
       ),
-  },
-);
+  });
 
 /** An address or a full DNS name. */
 export const host = z.string().refine(text => parseAddress(text) !== undefined || isDomainName(text), {

@@ -1,10 +1,11 @@
 /** Reads a plan: YAML, form, sense. Collects every problem before it gives up. */
-import { readFileSync } from 'node:fs';
+import { closeSync, openSync, readSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { z } from 'zod';
 import { KfsError } from '../../base/errors.ts';
 import { fromHome } from '../home.ts';
 import { PlanError, type PlanIssue, type PlanPath } from './issue.ts';
+import { MAX_BYTES, MAX_MACHINES } from './limits.ts';
 import type { Plan } from './plan.ts';
 import type { Draft } from './rule.ts';
 import { oddBlank } from './saved.ts';
@@ -42,8 +43,29 @@ export function loadPlanIfAny(file: string): Plan | null {
 
 /** The text of the plan's file; throws plan-missing, or state-broken when it is there and cannot be read. */
 export function readPlanText(file: string): string {
+  const bytes = readStart(file, MAX_BYTES + 1);
+  if (bytes.length > MAX_BYTES) throw new PlanError(file, [tooLarge(file)]);
+  return bytes.toString();
+}
+
+const tooLarge = (file: string): PlanIssue => ({
+  path: [],
+  place: { file, line: 1, column: 1 },
+  what: `the file is too large: the limit for a plan is ${MAX_BYTES / 1024} KiB and ${MAX_MACHINES} machines`,
+  next: 'check that this is the right file, or shorten it',
+});
+
+/** Pipes and devices have no size that could be checked first. */
+function readStart(file: string, limit: number): Buffer {
+  let descriptor: number | undefined;
   try {
-    return readFileSync(file, 'utf8');
+    descriptor = openSync(file, 'r');
+    const bytes = Buffer.allocUnsafe(limit);
+    for (let length = 0; ; ) {
+      const count = readSync(descriptor, bytes, length, limit - length, null);
+      if (count === 0) return bytes.subarray(0, length);
+      length += count;
+    }
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code;
     if (code === 'ENOENT' || code === 'ENOTDIR') {
@@ -52,11 +74,14 @@ export function readPlanText(file: string): string {
     }
     const next = 'check the path and its permissions';
     throw new KfsError('state-broken', `the plan ${file} can't be read (${code})`, { next, cause: error });
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor);
   }
 }
 
 /** Never throws; `file` is for the messages and for relative paths in the plan. */
 export function parsePlan(text: string, file: string): ParsedPlan {
+  if (Buffer.byteLength(text) > MAX_BYTES) return { issues: [tooLarge(file)] };
   const source = readSource(text, file);
   const parsed = parseSource(source);
   const odd = parsed.plan ? undefined : oddBlank(text);
@@ -66,6 +91,13 @@ export function parsePlan(text: string, file: string): ParsedPlan {
 
 function parseSource(source: Source): ParsedPlan {
   if (source.issues.length > 0) return { issues: source.issues };
+  const machines = valueAt(source.data, ['machines']);
+  if (Array.isArray(machines) && machines.length > MAX_MACHINES) {
+    const path = ['machines', MAX_MACHINES];
+    const what = `the plan has ${machines.length} machines, but the limit is ${MAX_MACHINES}`;
+    const next = 'divide the machines among several clusters';
+    return { issues: [{ path, place: placeOf(source, path), what, next }] };
+  }
   const shape = planSchema.safeParse(source.data);
   const broken = shape.error?.issues ?? [];
   const draft: Draft = shape.data ?? withoutBroken(source.data, brokenPaths(broken));

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parsePlan } from './load.ts';
-import { nextMachines } from './next-machines.ts';
+import { nextMachines, singleMemberAdvice } from './next-machines.ts';
 import type { Plan } from './plan.ts';
 import { ONE, replaced, THREE } from './testing/plans.ts';
 
@@ -52,4 +52,43 @@ test('what only the machine can tell is asked for', () => {
   assert.throws(() => nextMachines(plan(ONE), [{}]), { code: 'usage', message: /MAC address/ });
   const own = plan(replaced(ONE, 'disk: /dev/vda', 'disk: /dev/disk/by-id/ata-X_1'));
   assert.throws(() => nextMachines(own, [MAC]), { code: 'usage', message: /ata-X_1/ });
+});
+
+test('the range for other devices and the time server are left out', () => {
+  const text = replaced(ONE, 'api:', '  devices: 192.0.2.22-192.0.2.99\n  time: [192.0.2.100]\napi:');
+  assert.equal(nextMachines(plan(text), [MAC])[0]?.address, '192.0.2.101');
+});
+
+test('what a later machine of the same command asks for is left to it', () => {
+  const [first] = nextMachines(LAB, [
+    {},
+    { name: 'n2', address: '192.0.2.22', mac: '52:54:00:00:00:02', roles: ['node'] },
+  ]);
+  assert.deepEqual(
+    [first?.name, first?.address, first?.mac, first?.roles],
+    ['n3', '192.0.2.23', '52:54:00:00:00:03', ['storage', 'node']],
+  );
+});
+
+test('a name keeps its leading zeros', () => {
+  for (const [last, next] of Object.entries({
+    node01: 'node02',
+    'k8s-009': 'k8s-010',
+    n99: 'n100',
+    attic: 'n2',
+  }))
+    assert.equal(nextMachines(plan(replaced(ONE, 'n1', last)), [MAC])[0]?.name, next);
+});
+
+test('a machine without the role storage inherits no data disk', () => {
+  for (const text of [ONE, replaced(ONE, '/dev/vdb', '/dev/disk/by-id/ata-X_1')])
+    assert.deepEqual(nextMachines(plan(text), [{ ...MAC, roles: ['node'] }])[0]?.data, []);
+});
+
+test('several machines with one member of etcd get advice', () => {
+  const three = plan(THREE);
+  assert.equal(singleMemberAdvice(three), undefined);
+  assert.equal(singleMemberAdvice(LAB), undefined);
+  for (const machine of three.machines.slice(1)) machine.roles = ['node'];
+  assert.match(singleMemberAdvice(three) ?? '', /only n1 has the role etcd.*give n2 and n3 the roles/s);
 });

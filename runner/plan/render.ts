@@ -2,11 +2,11 @@
 import { chmodSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
+import { replaceFile } from '../../base/replace-file.ts';
 import type { StatePaths } from '../state.ts';
 import { environmentFor, renderEnv } from './environment.ts';
 import type { Plan } from './plan.ts';
 import { renderSshConfig, type SshOptions } from './ssh.ts';
-import { writeWhole } from './write.ts';
 
 export interface RenderOptions extends SshOptions {
   checkout: string;
@@ -43,7 +43,7 @@ const clusterEnv = (plan: Plan | null, paths: StatePaths, checkout: string): str
 
 function writeChanged(file: string, text: string): boolean {
   if (readOr(file) !== text) {
-    writeWhole(file, text, 0o600);
+    replaceFile(file, text, 0o600);
     return true;
   }
   if ((statSync(file).mode & 0o777) === 0o600) return false;

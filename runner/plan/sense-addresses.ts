@@ -36,9 +36,10 @@ const notForHosts: Rule = draft => {
 
 const addressTwice: Rule = draft => {
   const all = holders(draft);
-  return all.flatMap((later, index) => {
-    const earlier = all.slice(0, index).find(({ address }) => address === later.address);
-    if (!earlier) return [];
+  const first = new Map(all.toReversed().map(holder => [holder.address, holder]));
+  return all.flatMap(later => {
+    const earlier = first.get(later.address)!;
+    if (earlier === later) return [];
     if (later.words === 'the API') return sharedApi(draft, later, earlier);
     if (!later.machine) return []; // a router that is the workstation: unusual, and works
     const what = `${later.words} has ${later.text}, and so has ${earlier.words}`;
@@ -107,7 +108,7 @@ const devicesApart: Rule = draft => {
   const taken = holders(draft).find(({ address }) => address >= span.first && address <= span.last);
   if (!taken) return [];
   const what = `the range for other devices, ${text}, contains the address of ${taken.words}`;
-  return [{ path, what, next: 'choose a range that no machine is in' }];
+  return [{ path, what, next: `give ${taken.words} an address outside the range, or change the range` }];
 };
 
 export const addressRules: Rule[] = [

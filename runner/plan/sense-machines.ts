@@ -20,12 +20,13 @@ const sameTwice =
   (field: 'name' | 'mac', words: string, next: string): Rule =>
   draft => {
     const normal = (machine: Machine | undefined) => machine?.[field] && normalMac(machine[field]);
+    const first = new Map<string, number>();
     return each(draft, (machine, path, index) => {
       const value = normal(machine);
-      const earlier = (draft.machines ?? [])
-        .slice(0, index)
-        .findIndex(other => value && normal(other) === value);
-      if (earlier < 0) return [];
+      if (!value) return [];
+      const earlier = first.get(value) ?? index;
+      first.set(value, earlier);
+      if (earlier === index) return [];
       const other =
         field === 'name' ? `machine ${earlier + 1}` : nameOf(draft.machines?.[earlier] ?? {}, earlier);
       return [{ path: [...path, field], what: `${other} already has ${words} ${value}`, next }];
@@ -188,18 +189,31 @@ const disks: Rule = draft =>
     return findings;
   });
 
+const USE_STABLE_NAME =
+  'use a name that never changes, `/dev/disk/by-id/…` (`ls -l /dev/disk/by-id` on the machine lists these names)';
+
 /** What may be erased must be the disk that was meant, whatever else is plugged in. */
 const erased: Rule = draft =>
   each(draft, (machine, path, index) =>
-    machine.contents === 'erase' && machine.disk && !machine.disk.startsWith('/dev/disk/')
+    machine.contents === 'erase' && machine.disk && !/^\/dev\/disk\/by-(id|serial)\//.test(machine.disk)
       ? [
           {
             path: [...path, 'contents'],
             what: `the plan erases the disk ${machine.disk} of ${nameOf(machine, index)}, but this name can move to another disk`,
-            next: 'use a name that never changes, `/dev/disk/by-id/…` (`ls -l /dev/disk/by-id` on the machine lists these names)',
+            next: `${USE_STABLE_NAME}, or remove this line if the machine is installed already`,
           },
         ]
       : [],
+  );
+
+/** The step that gives a disk to Ceph trusts every name below /dev/disk, and erases such a disk even if it has data. */
+const erasedForCeph: Rule = draft =>
+  each(draft, (machine, path, index) =>
+    (machine.data ?? []).flatMap((disk, at) => {
+      if (!/^\/dev\/disk\/by-(diskseq|label|partlabel)\//.test(disk ?? '')) return [];
+      const what = `Ceph erases the data disk ${disk} of ${nameOf(machine, index)}, but this name can move to another disk`;
+      return [{ path: [...path, 'data', at], what, next: USE_STABLE_NAME }];
+    }),
   );
 
 function partition(path: PlanPath, disk: string | undefined): Finding[] {
@@ -224,4 +238,5 @@ export const machineRules: Rule[] = [
   storageDisks,
   disks,
   erased,
+  erasedForCeph,
 ];

@@ -44,6 +44,8 @@ const sizes: Rule = draft => {
   });
 };
 
+const bitsFor = (count: number): number => Math.ceil(Math.log2(count));
+
 type SizeRule = (range: Range, machines: number, draft: Draft) => Omit<Finding, 'path'> | undefined;
 
 const SIZE_RULES: Record<string, SizeRule> = {
@@ -58,18 +60,19 @@ const SIZE_RULES: Record<string, SizeRule> = {
     const usable = range.bits > 30 ? sizeOf(range) : sizeOf(range) - 2;
     if (usable >= needed) return undefined;
     const what = `the subnet ${formatRange(range)} has room for ${usable} addresses, but ${machines} machines, the router, the workstation, and the API need up to ${needed}`;
-    return { what, next: 'use a larger subnet, such as a /24' };
+    return { what, next: `use a larger subnet, such as a /${Math.min(24, 32 - bitsFor(needed + 2))}` };
   },
   pods: (range, machines) => {
     const room = range.bits > 24 ? 0 : 2 ** (24 - range.bits);
+    const enough = Math.min(16, 24 - bitsFor(machines));
     if (room < machines) {
       const what = `the pod range ${formatRange(range)} has room for ${room} machines, because each needs a /24, but the plan has ${machines}`;
-      return { what, next: 'use a larger range, such as a /16' };
+      return { what, next: `use a larger range, such as a /${enough}` };
     }
     if (range.bits >= 8) return undefined;
     return {
       what: `the pod range ${formatRange(range)} is larger than Kubernetes can divide into /24s`,
-      next: 'use a /16',
+      next: `use a /${enough}`,
     };
   },
   services: range => {

@@ -1,5 +1,6 @@
 /** The text of a plan with its positions: where in the file is the value at a path? */
 import {
+  type Alias,
   type Document,
   isAlias,
   isMap,
@@ -13,13 +14,16 @@ import {
   type YAMLWarning,
 } from 'yaml';
 import type { Place } from '../../base/errors.ts';
+import { aliasTargets } from './aliases.ts';
 import type { PlanIssue, PlanPath } from './issue.ts';
+import { MAX_ALIASES } from './limits.ts';
 import { type Unseen, wrongCoding } from './saved.ts';
 
 export interface Source {
   file: string;
   document: Document.Parsed;
   lines: LineCounter;
+  aliases: Map<Alias, Node | undefined>;
   /** Plain data; undefined when the text is not YAML. */
   data: unknown;
   issues: PlanIssue[];
@@ -29,7 +33,7 @@ export function readSource(text: string, file: string): Source {
   const lines = new LineCounter();
   const options = { lineCounter: lines, prettyErrors: false, version: '1.2', merge: true } as const;
   const document = parseDocument(text, options);
-  const source: Source = { file, document, lines, data: undefined, issues: [] };
+  const source: Source = { file, document, lines, aliases: new Map(), data: undefined, issues: [] };
   const unreadable = wrongCoding(text);
   if (unreadable) {
     source.issues.push(issueAt(source, unreadable));
@@ -65,12 +69,14 @@ export const issueAt = (source: Source, { offset, what, next }: Unseen): PlanIss
 /** Aliases are resolved here, and may be wrong here. */
 function readData(source: Source): void {
   try {
-    source.data = source.document.toJS();
+    source.aliases = aliasTargets(source.document);
+    source.data = source.document.toJS({ maxAliasCount: MAX_ALIASES });
   } catch (error) {
     const what = `this isn't valid YAML: ${error instanceof Error ? error.message : String(error)}`;
+    const [unresolved] = [...source.aliases].find(([, target]) => !target) ?? [];
     source.issues.push({
       path: [],
-      place: placeAt(source, 0),
+      place: placeAt(source, unresolved?.range?.[0] ?? 0),
       what,
       next: 'write the value instead of the alias',
     });
@@ -110,7 +116,7 @@ interface Found {
 }
 
 function childOf(source: Source, node: Node | null, step: string | number): Found | undefined {
-  const target = isAlias(node) ? (node.resolve(source.document) ?? null) : node;
+  const target = isAlias(node) ? (source.aliases.get(node) ?? null) : node;
   if (isSeq(target) && typeof step === 'number') {
     const item = target.items[step] as Node | undefined;
     return item ? { key: null, value: item } : undefined;

@@ -1,11 +1,12 @@
 /** Changes one place of a YAML text and leaves every other byte as it is. */
 import { type Document, isAlias, isCollection, isMap, isScalar, isSeq, type Node, parseDocument } from 'yaml';
 import { KfsError } from '../../base/errors.ts';
+import { expandAliasesOf } from './aliases.ts';
 import type { PlanPath } from './issue.ts';
+import { appendToFlow, removeFromFlow } from './splice-flow.ts';
 import {
   blockText,
   columnOf,
-  commentStart,
   endOf,
   eolOf,
   flowText,
@@ -28,18 +29,28 @@ export function setPath(text: string, path: PlanPath, value: unknown): string {
   return insert(text, holder.node, holder.path, rest[0] as Step, nested);
 }
 
-/** Removes a field or an item with the comment on its line; above an item, also the comment that belongs to it. */
-export function removePath(text: string, path: PlanPath): string {
+/**
+ * Removes a field or an item with the comments in its lines. Other comments stay, except a single line directly above
+ * it for which `isOwn` is true.
+ */
+export function removePath(text: string, path: PlanPath, isOwn?: (comment: string) => boolean): string {
   const document = read(text);
   const holder = deepest(document, path.slice(0, -1));
   const step = path.at(-1) as Step;
   if (holder.path.length < path.length - 1 || childOf(holder.node, step) === undefined) return text;
   const { node } = holder;
-  if (!isCollection(node) || node.flow) return rewrite(text, holder.path, node, without(node, step));
-  if (node.items.length === 1) return removeLast(text, path, node);
+  if (!isCollection(node)) return text;
+  const leaving = childOf(node, step);
+  const expanded = leaving ? expandAliasesOf(text, document, leaving) : text;
+  if (expanded !== text) return removePath(expanded, path, isOwn);
   const index = isSeq(node) ? Number(step) : node.items.findIndex(pair => keyOf(pair) === String(step));
+  if (node.flow) return removeFromFlow(text, node, index);
+  if (node.items.length === 1) return removeLast(text, path, node);
   const [from, to] = linesOf(text, node, index);
-  return text.slice(0, from) + text.slice(to);
+  const above = lineStart(text, from - 1);
+  const [, comment] = /^ *#(.*)\r?\n$/.exec(text.slice(above, from)) ?? [];
+  const continues = /^ *#/.test(text.slice(lineStart(text, above - 1), above));
+  return text.slice(0, comment && !continues && isOwn?.(comment) ? above : from) + text.slice(to);
 }
 
 /** An empty block cannot be written: an empty list is `[]`, an empty group goes as a whole. */
@@ -50,7 +61,7 @@ function removeLast(text: string, path: PlanPath, node: Node): string {
 }
 
 function read(text: string): Document.Parsed {
-  const document = parseDocument(text);
+  const document = parseDocument(text, { merge: true, keepSourceTokens: true });
   if (document.errors.length === 0) return document;
   throw new KfsError('refused', "the plan isn't valid YAML at the moment, so the form can't change it", {
     next: 'correct the plan in an editor (`kfs plan check` shows the line)',
@@ -140,15 +151,22 @@ const requoted = (quote: string | undefined, value: string): string =>
 
 function insert(text: string, holder: Node | null, path: PlanPath, step: Step, value: unknown): string {
   const eol = eolOf(text);
-  if (!isCollection(holder) || holder.flow || holder.items.length === 0) {
-    const whole =
-      typeof step === 'number' ? [...listOf(holder), value] : { ...groupOf(holder), [step]: value };
-    const block = path.length === 1 && !flat(value) && (!isCollection(holder) || holder.items.length === 0);
+  if (!isCollection(holder) || holder.items.length === 0) {
+    const whole = typeof step === 'number' ? [value] : { [step]: value };
+    const block = path.length === 1 && !flat(value);
     return block ? asBlock(text, holder, whole, eol) : rewrite(text, path, holder, whole);
   }
-  const column = columnOf(text, startOf(holder.items[0]), isSeq(holder));
+  if (holder.flow)
+    return appendToFlow(
+      text,
+      holder,
+      isSeq(holder) ? flowText(value) : `${flowText(step)}: ${flowText(value)}`,
+    );
+  const column = columnOf(text, dashOf(holder, 0) ?? startOf(holder.items[0]));
   const lines = isSeq(holder) ? blockText([value], column, eol) : blockText({ [step]: value }, column, eol);
-  const at = lineEnd(text, endOf(holder));
+  const end = lineEnd(text, endOf(holder));
+  // Comments that are indented below the last item belong to it.
+  const at = end + new RegExp(`^( {${column + 1},}#[^\\n]*\\n?)*`).exec(text.slice(end))![0].length;
   const before = text.slice(0, at);
   return `${before}${before.endsWith('\n') || before === '' ? '' : eol}${lines}${text.slice(at)}`;
 }
@@ -161,20 +179,19 @@ function asBlock(text: string, node: Node | null, value: unknown, eol: string): 
   return `${text.slice(0, start).trimEnd()}${eol}${blockText(value, 2, eol)}${text.slice(lineEnd(text, end))}`;
 }
 
-const listOf = (node: Node | null): unknown[] => (isSeq(node) ? (node.toJSON() as unknown[]) : []);
-const groupOf = (node: Node | null): object => (isMap(node) ? (node.toJSON() as object) : {});
-
-function without(node: Node | null, step: Step): unknown {
-  if (typeof step === 'number') return listOf(node).toSpliced(step, 1);
-  return Object.fromEntries(Object.entries(groupOf(node)).filter(([key]) => key !== step));
+/** The dash of a list's item. It can be on an earlier line than the value, for example with an anchor behind it. */
+function dashOf({ srcToken }: Node, index: number): number | undefined {
+  if (srcToken?.type !== 'block-seq') return undefined;
+  return srcToken.items.flatMap(({ start }) => start).filter(({ type }) => type === 'seq-item-ind')[index]
+    ?.offset;
 }
 
 function linesOf(text: string, node: Node, index: number): [number, number] {
   const items = (node as unknown as { items: unknown[] }).items;
-  const start = startOf(items[index]);
+  const start = dashOf(node, index) ?? startOf(items[index]);
   const end = lineEnd(text, endOf(items[index]));
   const from = lineStart(text, start);
   const sharesDash = isMap(node) && /-\s*$/.test(text.slice(from, start));
   if (sharesDash) return [start, startOf(items[index + 1])]; // the next field moves up behind the dash
-  return [index > 0 && isSeq(node) ? commentStart(text, from) : from, end];
+  return [from, end];
 }

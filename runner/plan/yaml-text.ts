@@ -9,11 +9,12 @@ import {
   parseDocument,
   stringify,
 } from 'yaml';
+import { MAX_ALIASES } from './limits.ts';
 
 /** Any data; what cannot be read is nothing. */
 export function plainData(text: string): Record<string, unknown> {
   try {
-    const data: unknown = parseDocument(text, { merge: true }).toJS();
+    const data: unknown = parseDocument(text, { merge: true }).toJS({ maxAliasCount: MAX_ALIASES });
     return data && typeof data === 'object' ? (data as Record<string, unknown>) : {};
   } catch {
     return {};
@@ -42,7 +43,8 @@ export function blockText(value: unknown, column: number, eol: string): string {
 
 export const keyOf = (pair: unknown): string => {
   const { key } = pair as { key: unknown };
-  return isScalar(key) ? String(key.value) : '';
+  if (!isScalar(key)) return '';
+  return typeof key.value === 'symbol' ? '<<' : String(key.value);
 };
 
 export const eolOf = (text: string): string => (text.includes('\r\n') ? '\r\n' : '\n');
@@ -74,15 +76,6 @@ export function lineEnd(text: string, position: number): number {
 
 export const lineStart = (text: string, position: number): number => text.lastIndexOf('\n', position - 1) + 1;
 
-/** Of an item's dash, or of a key. */
-export function columnOf(text: string, start: number, dash: boolean): number {
-  const before = text.slice(lineStart(text, start), start);
-  return dash ? before.lastIndexOf('-') : before.length;
-}
-
-/** Comment lines directly above an item, down to an empty line or a line of another item. */
-export function commentStart(text: string, from: number): number {
-  const above = lineStart(text, from - 1);
-  if (from === 0 || !/^\s*#/.test(text.slice(above, from))) return from;
-  return commentStart(text, above);
-}
+/** A byte order mark takes no column. */
+export const columnOf = (text: string, position: number): number =>
+  text.slice(lineStart(text, position), position).replace('\ufeff', '').length;

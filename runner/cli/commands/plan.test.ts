@@ -12,7 +12,7 @@ import { CHECKOUT } from '../../state.ts';
 /** The command as `kfs` wires it, with nothing of the other commands. */
 const PROGRAM = `
 import { Command } from 'commander';
-import { formatError } from './runner/errors.ts';
+import { formatError } from './base/errors.ts';
 import { exitCodeOf } from './runner/cli/exit.ts';
 import { register } from './runner/cli/commands/plan.ts';
 const program = new Command('kfs').option('--state <dir>').option('--plan <file>').option('--json');

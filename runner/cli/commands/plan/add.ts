@@ -4,16 +4,21 @@ import { KfsError } from '../../../../base/errors.ts';
 import { addToPlan } from '../../../cluster/join/add-to-plan.ts';
 import { parseMachine } from '../../../plan/answers.ts';
 import { loadPlan } from '../../../plan/load.ts';
+import { singleMemberAdvice } from '../../../plan/next-machines.ts';
 import { ofLab } from '../../../plan/plan.ts';
 import { globals } from '../../context.ts';
 
 const HELP = `
 For a real machine, give the MAC address of its network card. Everything else follows from the machines in your plan:
-the next name, the next free address, the same disks. Three machines get the roles etcd and control, and further ones
-don't. Change what you like in the plan, or say it here with the keys of \`kfs plan init --machine\`.
+the next name, the next free address, the same disks. Change what you like in the plan, or say it here with the keys
+name, address, disk, contents, data, roles, and power, which \`kfs plan init --help\` explains.
+
+etcd needs an odd number of members. If your plan has one, add two machines with one command, and both get the roles
+etcd and control. A machine that you add alone doesn't get these roles.
 
   kfs plan add mac=52:54:00:00:00:02 mac=52:54:00:00:00:03
   kfs plan add mac=52:54:00:00:00:04,disk=/dev/nvme0n1,data=/dev/sda+/dev/sdb
+  kfs plan add mac=52:54:00:00:00:05,data=none   a machine without a data disk
   kfs plan add 2                                 two more machines in the lab`;
 
 export function registerAdd(parent: Command): void {
@@ -33,11 +38,13 @@ export function registerAdd(parent: Command): void {
       else
         for (const { name, address, roles } of joining)
           process.stdout.write(`added ${name}, ${address}: ${roles.join(', ')}\n`);
+      const advice = singleMemberAdvice(loadPlan(paths.plan));
+      if (advice) process.stderr.write(`${advice}\n`);
     });
 }
 
 function meant(word: string, lab: boolean): Parameters<typeof addToPlan>[1] {
-  if (!/^\d+$/.test(word)) return [parseMachine(word)];
+  if (!/^[\d\s,]*$/.test(word)) return [parseMachine(word)];
   if (lab && Number(word) > 0 && Number(word) < 50) return Array.from({ length: Number(word) }, () => ({}));
   throw new KfsError('usage', `\`${word}\` says nothing of a machine`, {
     next: lab ? 'add 1 to 49 machines' : 'write its MAC address: kfs plan add mac=52:54:00:00:00:02',

@@ -1,21 +1,22 @@
 /** `kfs plan init`: asks for what it was not told, and writes the plan. */
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { KfsError } from '../../../../base/errors.ts';
+import { replaceFile } from '../../../../base/replace-file.ts';
 import { type Answers, flagOf, missingFlags, parseMachine, planFrom } from '../../../plan/answers.ts';
 import { composePlan, SCHEMA_FILE } from '../../../plan/compose.ts';
-import { PlanError, parsePlan } from '../../../plan/load.ts';
+import { createPlan } from '../../../plan/edit.ts';
+import { PlanError, parsePlan, readPlanText } from '../../../plan/load.ts';
 import { renderState } from '../../../plan/render.ts';
 import { planJsonSchema, type WrittenPlan } from '../../../plan/schema.ts';
-import { writeWhole } from '../../../plan/write.ts';
 import { BOOK_FOLDER } from '../../../state.ts';
 import { type Globals, globals, paint } from '../../context.ts';
 
 const EXAMPLES = `
-Without a terminal, or with --no-ask, the command asks nothing, and you must add
---subnet and --machine. If this computer has no address in that network, you
-must also add --workstation.
+Without a terminal, or with --no-ask or --json, the command asks nothing, and
+you must add --subnet and --machine. If this computer has no address in that
+network, you must also add --workstation.
 
   kfs plan init
   kfs plan init --subnet 192.168.1.0/24 --workstation 192.168.1.10 --machine \\
@@ -27,7 +28,7 @@ must also add --workstation.
   address   the IP address that the router gives it
   disk      the system disk
   contents  what the installer does if the disk isn't empty: keep or erase
-  data      data disks for Ceph, joined with +
+  data      data disks for Ceph, joined with +, or none
   roles     etcd, control, storage, and node, joined with +
   power     who presses the power button: manual (you) or lab
 
@@ -64,7 +65,7 @@ export function registerInit(parent: Command): void {
     .action(async (flags: Answers & { ask: boolean }, command: Command) => {
       const context = globals(command);
       refuseToOverwrite(context.paths.plan);
-      const asking = flags.ask && process.stdin.isTTY && process.stdout.isTTY;
+      const asking = flags.ask && !context.json && process.stdin.isTTY && process.stdout.isTTY;
       if (asking) await init(context, await askFor(flags), false);
       else await init(context, complete(flags), true);
     });
@@ -77,7 +78,7 @@ function wholeNumber(text: string): number {
 
 function refuseToOverwrite(file: string): void {
   if (!existsSync(file)) return;
-  const text = readFileSync(file, 'utf8');
+  const text = readPlanText(file);
   if (text.trim() === '') return;
   const { plan } = parsePlan(text, file);
   const ofLab = plan?.machines.every(({ power }) => power === 'lab');
@@ -122,9 +123,8 @@ async function init({ paths, json }: Globals, answers: Answers, strict: boolean)
   const { plan, issues } = parsePlan(text, paths.plan);
   if (!plan && strict) throw unusable(written, issues);
   const schema = join(dirname(paths.plan), SCHEMA_FILE);
-  mkdirSync(dirname(paths.plan), { recursive: true, mode: 0o700 });
-  writeWhole(schema, `${JSON.stringify(planJsonSchema(), null, 2)}\n`, 0o644);
-  writeWhole(paths.plan, text, 0o644);
+  createPlan(paths.plan, text, 0o644);
+  replaceFile(schema, `${JSON.stringify(planJsonSchema(), null, 2)}\n`, 0o644);
   if (!plan) throw new PlanError(paths.plan, issues);
   renderState(plan, paths, { checkout: BOOK_FOLDER });
   if (json)

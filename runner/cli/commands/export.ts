@@ -1,5 +1,4 @@
 /** `kfs export`: a chapter as one script a machine, for a person with no runner. */
-import { mkdir, writeFile } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
@@ -8,6 +7,7 @@ import { environmentFor } from '../../plan/environment.ts';
 import { loadPlanIfAny } from '../../plan/load.ts';
 import { ofLab } from '../../plan/plan.ts';
 import { exportChapter } from '../../publish/export/script.ts';
+import { type Exported, writeScripts } from '../../publish/export/write.ts';
 import { subjectsOfStep } from '../../run/subjects.ts';
 import { BOOK_FOLDER } from '../../state.ts';
 import { type Globals, globals } from '../context.ts';
@@ -20,6 +20,9 @@ to its machine, and run it with bash.
 The script prints each heading, skips steps whose check already passes, and
 stops at the first failure. It asks before a step destroys something. If another
 machine or a person must do something first, the script waits.
+
+After a change to the plan, export again. The script of a machine that's gone
+is renamed to MACHINE.sh.outdated.
 
   kfs export                               write all chapters to .kfs/export
   kfs export one-machine/etcd --out etcd   write one chapter, to
@@ -55,34 +58,46 @@ async function exportBook(
         on: on === 'workstation' ? 'workstation' : 'machine',
       }),
   };
-  const written: string[] = [];
-  for (const chapter of chaptersOf(manifest, wanted))
-    for (const [host, script] of exportChapter({ chapter, ...source })) {
-      const file = join(out, chapter.slug.replaceAll('/', '-'), `${host}.sh`);
-      await mkdir(join(file, '..'), { recursive: true });
-      await writeFile(file, script, { mode: 0o755 });
-      written.push(file);
-    }
-  report(written, plan !== null, json);
+  const known = [...manifest.chapters, ...pagesOf(manifest)];
+  const asked = chaptersOf(manifest, wanted);
+  const exported = writeScripts(out, asked.map(folderOf), folder => {
+    const chapter = [...asked, ...known].find(one => folderOf(one) === folder);
+    return chapter ? exportChapter({ chapter, ...source }) : new Map();
+  });
+  report(exported, plan !== null, json);
 }
+
+const folderOf = ({ slug }: Chapter): string => slug.replaceAll('/', '-');
+
+const pagesOf = ({ chapters }: Manifest): Chapter[] =>
+  chapters.flatMap(one => one.pages.map(page => ({ ...one, ...page, pages: [page] })));
 
 function chaptersOf(manifest: Manifest, wanted: string | undefined): Chapter[] {
   if (wanted === undefined) return manifest.chapters;
   const slug = wanted.replace(/^\/|\/$/g, '');
-  const pages = manifest.chapters.flatMap(one => one.pages.map(page => ({ ...one, ...page, pages: [page] })));
   const isWanted = (one: Chapter): boolean => one.slug === slug || one.slug.split('/').at(-1) === slug;
-  const found = manifest.chapters.find(isWanted) ?? pages.find(isWanted);
+  const found = manifest.chapters.find(isWanted) ?? pagesOf(manifest).find(isWanted);
   if (found) return [found];
   const next = `name one of these: ${manifest.chapters.map(one => one.slug).join(', ')}`;
   throw new KfsError('usage', `the book has no chapter ${wanted}`, { next });
 }
 
-function report(files: string[], hasPlan: boolean, json: boolean): void {
+function report({ files, renamed, outdated }: Exported, hasPlan: boolean, json: boolean): void {
   if (json) {
-    process.stdout.write(`${JSON.stringify({ files })}\n`);
+    process.stdout.write(`${JSON.stringify({ files, renamed, outdated })}\n`);
     return;
   }
   for (const file of files) process.stdout.write(`${relative(process.cwd(), file)}\n`);
+  for (const { to } of renamed)
+    process.stderr.write(
+      `kfs export: renamed a script that the plan no longer needs to ${relative('.', to)}\n`,
+    );
+  if (outdated.length > 0) {
+    process.stderr.write(
+      'kfs export: these scripts are outdated, so export their chapters again or delete them:\n',
+    );
+    for (const file of outdated) process.stderr.write(`  ${relative('.', file)}\n`);
+  }
   if (files.length === 0)
     process.stderr.write('kfs export: this chapter has no step for any machine of the plan\n');
   if (!hasPlan)

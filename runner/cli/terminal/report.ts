@@ -86,8 +86,9 @@ export function terminalReporter(
         const run = live.get(event.run);
         live.delete(event.run);
         printed.add(event.run);
-        if (run) screen.tell(finished(run, event, { took: now() - run.begun, width, verbose }));
+        // A line that is written to the alternate screen would vanish with it.
         if (live.size === 0) screen.restore();
+        if (run) screen.tell(finished(run, event, { took: now() - run.begun, width, verbose }));
         screen.status(runningNow(live));
       }
     },
@@ -96,10 +97,10 @@ export function terminalReporter(
       screen.status(runningNow(live));
     },
     end(results, left = false) {
+      screen.restore();
       const unstarted = results.filter(result => !isGood(result.outcome) && !printed.has(result.run));
       screen.tell([...unstarted.map(each => refusal(each, width)), timesOf(times.end(), width)].join(''));
       if (results.length > 0 || !left) screen.tell(summaryOf(results) + allowanceOf(results));
-      screen.restore();
     },
   };
 }

@@ -45,3 +45,11 @@ test('what steps have changed at the terminal is put right, and nothing else', (
   assert.equal(after('\x1b[?10', '49;1000hvi\n'), '\x1b[?1049l\x1b[?1000l\x1b>\x1b[0m');
   assert.equal(after('\x1b[?25l', '10 %\x1b[?25h\n'), '');
 });
+
+test('in a pipe or a file, the alternate screen ends before our next line', () => {
+  const text = written(false, screen => {
+    screen.output(bytes('\x1b[?1049htop\n'));
+    screen.tell('done\n');
+  });
+  assert.equal(text, '\x1b[?1049htop\n\x1b[?1049l\x1b>\x1b[0mdone\n');
+});

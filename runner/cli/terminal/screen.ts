@@ -22,6 +22,8 @@ export class Screen {
 
   /** Text of ours, in whole lines. */
   tell(text: string): void {
+    // Nobody operates a full-screen program through a pipe, so our line needn't wait for other steps to end.
+    if (!this.#stream.isTTY) this.restore();
     this.#freshLine();
     this.#stream.write(text);
   }
@@ -43,9 +45,8 @@ export class Screen {
     this.#last = text ? 'status' : 'nothing';
   }
 
-  /** As it was before steps wrote to it. */
+  /** As it was before steps wrote to it. A pipe or a file needs that too, because it ends up on a terminal. */
   restore(): void {
-    if (!this.#stream.isTTY) return;
     const modes = [...this.#changed].map(mode => `${ESC}[?${mode}${USUALLY_ON.includes(mode) ? 'h' : 'l'}`);
     this.#changed.clear();
     this.#carry = '';
@@ -59,7 +60,6 @@ export class Screen {
   }
 
   #watch(bytes: Uint8Array): void {
-    if (!this.#stream.isTTY) return;
     const text = this.#carry + Buffer.from(bytes).toString('latin1');
     for (const [, modes = '', set] of text.matchAll(MODES))
       for (const mode of modes.split(';')) {

@@ -40,3 +40,13 @@ test('a shell that is not known is refused with those that are', () => {
   assert.equal(status, 2);
   assert.match(stderr, /no completion for tcsh[\s\S]*bash, zsh, fish/);
 });
+
+test('bash completes without the package bash-completion, and can load the script twice', t => {
+  const script = `text=$("$0" complete bash); eval "$text"; eval "$text"
+    COMP_LINE="kfs --book $1 stat"; COMP_POINT=\${#COMP_LINE}; compopt() { :; }
+    __kfs_complete; echo "\${COMPREPLY[@]}"`;
+  const { stdout, stderr } = spawnSync('bash', ['--norc', '-c', script, KFS, bookFolder(t, {})], {
+    encoding: 'utf8',
+  });
+  assert.deepEqual([stdout, stderr], ['status\n', '']);
+});

@@ -7,6 +7,7 @@ import { shellWord } from '../../../base/shell-word.ts';
 import { loadPlanIfAny } from '../../plan/load.ts';
 import { BOOK_FOLDER } from '../../state.ts';
 import { globals } from '../context.ts';
+import { completionScript } from './complete/script.ts';
 
 const SHELLS = ['bash', 'zsh', 'fish', 'powershell'];
 /** Commands that take names of the book, or machines, by the argument that takes them. */
@@ -33,7 +34,8 @@ export function register(program: Command): void {
       completion.parse(asked.args);
     } else if (shell !== undefined && SHELLS.includes(shell)) {
       // The script calls the program by its path, because `./kfs` isn't on PATH. The path must outlive this version.
-      completion.setup('kfs', shellWord(join(BOOK_FOLDER, 'kfs')), shell);
+      const script = completionScript(completion, shellWord(join(BOOK_FOLDER, 'kfs')), shell);
+      process.stdout.write(`${globals(asked).json ? JSON.stringify({ shell, script }) : script}\n`);
     } else {
       throw new KfsError(
         'usage',

@@ -1,11 +1,11 @@
 /** The command line's table of contents: every command is a file of its name. */
 import { enableCompileCache } from 'node:module';
 import { join } from 'node:path';
-import { Command, CommanderError } from 'commander';
-import { formatError, KfsError } from '../../base/errors.ts';
+import { Command, InvalidArgumentError } from 'commander';
+import manifest from '../../package.json' with { type: 'json' };
 import { DEFAULT_STATE } from '../state.ts';
 import { ownWords, prepare, VALUED } from './argv.ts';
-import { EXIT, exitCodeOf } from './exit.ts';
+import { failureOf } from './failure.ts';
 import { closedPipe } from './terminal/closed-pipe.ts';
 
 /** By their names; each is loaded when it is asked for. */
@@ -51,13 +51,19 @@ A first session:
   kfs status                show what is proven, and where`;
 
 /** The program, ready to parse; with `only` that one command of it, which starts sooner. */
-export async function createProgram(only?: string): Promise<Command> {
+export async function createProgram(only?: string, json = false): Promise<Command> {
+  const { version } = manifest;
   const program = new Command('kfs')
     .description('Kubernetes From Scratch: a book whose steps run on your machines.')
-    .option('--state <dir>', `directory for the plan, keys, and progress (default: ${DEFAULT_STATE})`)
+    .option(
+      '--state <dir>',
+      `directory for the plan, keys, and progress (default: ${DEFAULT_STATE})`,
+      notEmpty,
+    )
     .option('--plan <file>', 'file with the plan (default: cluster.yaml in the state directory)')
     .option('--book <dir>', 'another book: a directory that contains content/docs (default: this book)')
     .option('--json', 'print JSON, for other programs')
+    .version(json ? JSON.stringify({ version }) : `kfs ${version}`, '-V, --version', 'print the version')
     .showHelpAfterError('(kfs --help lists the commands)')
     .addHelpText('after', EPILOGUE)
     .enablePositionalOptions(false);
@@ -65,6 +71,12 @@ export async function createProgram(only?: string): Promise<Command> {
   for (const command of await Promise.all(wanted.map(([, load]) => load()))) command.register(program);
   exitWithCodes(program);
   return program;
+}
+
+/** An unset shell variable would otherwise make the current directory the place for the keys. */
+function notEmpty(path: string): string {
+  if (path === '') throw new InvalidArgumentError('Name a directory.');
+  return path;
 }
 
 /** Makes commander throw instead of exiting with 1 for usage errors, in every subcommand. */
@@ -82,12 +94,13 @@ function exitWithCodes(command: Command): void {
 /** Parses and runs; the exit code is set, never forced, so that output is flushed. */
 export async function main(argv: string[]): Promise<void> {
   process.stdout.on('error', closedPipe);
+  const json = ownWords(argv).includes('--json');
   try {
     const words = prepare(argv);
-    const program = await createProgram(commandIn(words));
+    const program = await createProgram(commandIn(words), json);
     await program.parseAsync(words, { from: 'user' });
   } catch (error) {
-    process.exitCode = report(error, ownWords(argv).includes('--json'));
+    process.exitCode = report(error, json);
   }
 }
 
@@ -101,14 +114,10 @@ export function commandIn(argv: string[]): string | undefined {
 }
 
 function report(error: unknown, json: boolean): number {
-  if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
-  if (json && error instanceof KfsError) {
-    const { code, message, place, next } = error;
-    process.stdout.write(`${JSON.stringify({ error: { code, message, place, next } })}\n`);
-  } else {
-    process.stderr.write(`kfs: ${formatError(error)}\n`);
-  }
-  return exitCodeOf(error);
+  const { stdout, stderr, exitCode } = failureOf(error, json);
+  if (stdout) process.stdout.write(stdout);
+  if (stderr) process.stderr.write(stderr);
+  return exitCode;
 }
 
 if (import.meta.main) {

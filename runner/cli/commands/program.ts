@@ -1,6 +1,7 @@
 /** `kfs program`: lists the files that kfs needs on a machine. */
 import type { Command } from 'commander';
 import { programFiles } from '../../cluster/handover/program-files.ts';
+import { globals } from '../context.ts';
 
 export function register(program: Command): void {
   program
@@ -8,7 +9,8 @@ export function register(program: Command): void {
     .description(
       'list the files and directories that kfs needs to run on a machine, for tar --dereference --files-from',
     )
-    .action(() => {
-      process.stdout.write(programFiles().join('\n').concat('\n'));
+    .action((_flags: object, command: Command) => {
+      const files = programFiles();
+      process.stdout.write(`${globals(command).json ? JSON.stringify({ files }) : files.join('\n')}\n`);
     });
 }

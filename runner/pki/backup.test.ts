@@ -1,13 +1,25 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { KfsError } from '../../base/errors.ts';
 import type { StatePaths } from '../state.ts';
-import { backup, restore } from './backup.ts';
+import { backup } from './backup.ts';
 import { filesBelow } from './files.ts';
 import { init } from './init.ts';
+import { restore } from './restore.ts';
 import { cleanUp, emptyState, fullState, lab } from './testing/lab.ts';
 
 const PASSPHRASE = 'correct horse battery staple';
@@ -157,7 +169,8 @@ test('a backup of which one letter was changed, or the end is missing, is refuse
     ...lines.slice(middle + 1),
   ];
   const cut = [...lines.slice(0, middle), ...lines.slice(-2)];
-  for (const broken of [changed, cut]) {
+  const changedKey = lines.with(8, lines[9]!);
+  for (const broken of [changed, cut, changedKey, lines.slice(0, 20), lines.slice(0, 1)]) {
     const other = emptyState();
     mkdirSync(other.root, { recursive: true });
     const bad = join(other.root, 'bad.pem');
@@ -205,4 +218,89 @@ test('the passphrase is never on a command line', async () => {
   const seen = readFileSync(log, 'utf8');
   assert.match(seen, /authenveloped|-decrypt/i);
   assert.ok(!seen.includes(PASSPHRASE) && !seen.includes('PRIVATE KEY'));
+});
+
+/** A state that has its backup key already. */
+function copyOfState(): StatePaths {
+  const copy = emptyState();
+  cpSync(state.root, copy.root, { recursive: true });
+  return copy;
+}
+
+test('files behind links and a plan in another place are saved, and restored to such places', async () => {
+  const vault = emptyState().root;
+  const linked = { ...copyOfState(), plan: join(vault, 'home.yaml') };
+  writeFileSync(linked.plan, 'name: home\n');
+  for (const [index, name] of ['pki/root/ca.key', 'pki/etcd', 'pki', 'ssh'].entries()) {
+    renameSync(join(linked.root, name), join(vault, `${index}`));
+    symlinkSync(join(vault, `${index}`), join(linked.root, name));
+  }
+  const saved = join(linked.root, 'linked.pem');
+  await backup(linked, saved, mustNotAsk);
+  rmSync(join(vault, '0'));
+  assert.match(await backup(linked, `${saved}.2`, mustNotAsk), /without the key of the root/);
+  rmSync(join(vault, '1'), { recursive: true });
+  await assert.rejects(backup(linked, saved, mustNotAsk), refused(/etcd is a link/));
+  rmSync(vault, { recursive: true });
+
+  const [other, disk] = [{ ...emptyState(), plan: linked.plan }, emptyState().root];
+  symlinkSync(disk, other.pki);
+  await restore(other, saved, [], knows);
+  assert.deepEqual(contents(disk), contents(state.pki));
+  assert.equal(readFileSync(other.plan, 'utf8'), 'name: home\n');
+});
+
+test('a backup replaces no other file, and a refusal leaves nothing behind', async () => {
+  const before = contents(state.root);
+  const newRoot = copyOfState();
+  rmSync(join(newRoot.pki, 'root'), { recursive: true });
+  init(lab(), newRoot, { parts: ['root'] });
+  for (const [from, target, why] of [
+    [fullState(), file, /backup of other keys/],
+    [newRoot, file, /backup of other keys/],
+    [state, state.plan, /exists already/],
+    [state, state.root, /is a directory/],
+    [state, join(state.root, 'new/'), /is a directory/],
+    [state, join(state.pki, 'b.pem'), /inside the directory/],
+    [state, join(state.plan, 'b.pem'), /cannot/],
+  ] as const)
+    await assert.rejects(backup(from, target, mustNotAsk), refused(why));
+  await assert.rejects(
+    backup(state, file, async () => 'quite another row of words', { hasPassphrase: true }),
+    refused(/isn't the passphrase of your first backup/),
+  );
+  assert.deepEqual(contents(state.root), before);
+});
+
+test("a backup that couldn't be restored isn't written", async () => {
+  const stick = emptyState().root;
+  const otherCertificate = readFileSync(join(state.pki, 'etcd/ca.crt'), 'utf8');
+  for (const [name, change, why] of [
+    ['root/ca.key', () => '', /ca.key is damaged/],
+    [
+      'backup/key.pem',
+      (text: string) => text.split('\n').with(9, 'A'.repeat(64)).join('\n'),
+      /key.pem is damaged/,
+    ],
+    ['backup/recipient.pem', () => otherCertificate, /can't be read back/],
+  ] as const) {
+    const other = copyOfState();
+    writeFileSync(join(other.pki, name), change(readFileSync(join(other.pki, name), 'utf8')));
+    await assert.rejects(backup(other, join(stick, 'b.pem'), knows, { hasPassphrase: true }), refused(why));
+    assert.deepEqual(readdirSync(stick), []);
+  }
+});
+
+test('a backup without checksums, as earlier versions wrote it, is restored and replaced', async () => {
+  const other = copyOfState();
+  const old = join(other.root, 'backup.pem');
+  for (const path of [old, join(other.pki, 'backup/recipient.pem')])
+    writeFileSync(path, readFileSync(path, 'utf8').replace(/^SHA-256.*\n/gm, ''));
+  await restore(emptyState(), old, [], knows);
+  await backup(other, old, mustNotAsk);
+});
+
+test("a directory or another file isn't taken for a backup", async () => {
+  for (const path of [state.root, state.plan])
+    await assert.rejects(restore(emptyState(), path, [], mustNotAsk), refused(/isn't a backup/));
 });

@@ -1,170 +1,200 @@
-/**
- * The encrypted backup. Its format is not ours: a PEM file of two blocks, which any OpenSSL from 3.0 on opens
- * without this program. First a private key under the passphrase (PKCS #8, scrypt, AES-256), then a tar
- * archive for that key (CMS AuthEnvelopedData, AES-256-GCM). So the passphrase is asked for once, when the key
- * is made; later backups need only the public half.
- */
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+/** Writes the encrypted backup of the PKI directory, the SSH keys, and the plan. */
+import { hash, X509Certificate } from 'node:crypto';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join, resolve } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
+import { withLock } from '../../base/lock.ts';
+import { flush } from '../../base/replace-file.ts';
+import { parsePlan } from '../plan/load.ts';
 import type { StatePaths } from '../state.ts';
-import { create, filesBelow, has, readIf, replace } from './files.ts';
-import { newKey } from './keys.ts';
-import { run, spawned } from './programs.ts';
+import {
+  type Ask,
+  decrypt,
+  headerOf,
+  KEY_CHECKSUM,
+  keyChecksumOf,
+  ROOT_CHECKSUM,
+  readCandidate,
+} from './backup-file.ts';
+import { type BackupKey, backupKey, backupKeyFile } from './backup-key.ts';
+import { isDamagedKey } from './damage.ts';
+import { brokenLink, filesBehindLinks, has, locate, readIf, replace, unusable } from './files.ts';
+import { run } from './programs.ts';
 
-/** As few, and a machine could try them all. */
-const SHORTEST = 16;
-
-/** Passphrase only when it is needed. */
-export type Ask = () => Promise<string>;
-
-//#region backup
-/** Writes the whole folder, the SSH keys and the plan; returns what the file's first line says. */
-export async function backup(paths: StatePaths, file: string, ask: Ask): Promise<string> {
-  if (!has(join(paths.pki, 'root', 'ca.crt'))) {
-    throw new KfsError('pki-refused', `${paths.pki} contains nothing to save`, {
-      next: 'create the keys and certificates with `kfs pki init`',
-    });
-  }
-  assertRootIsNotLost(paths, file);
-  const { key, recipient } = await backupKey(paths, ask);
-  const inside = ['pki', 'ssh/id_ed25519', 'ssh/id_ed25519.pub', 'ssh/known_hosts', 'cluster.yaml'];
-  const present = inside.filter(path => has(join(paths.root, path)));
-  const archive = await run('tar', ['--create', '--directory', paths.root, ...present]);
-  const sealed = await run(
-    'openssl',
-    [
-      ...['cms', '-encrypt', '-binary', '-aes-256-gcm', '-outform', 'PEM', '-recip', recipient],
-      ...['-keyopt', 'rsa_padding_mode:oaep', '-keyopt', 'rsa_oaep_md:sha256'],
-    ],
-    { input: archive },
-  );
-  const title = titleOf(paths, archive.length);
-  replace(resolve(file), `${title}\n${HOW_TO_OPEN}\n${key}${sealed}`);
-  return title;
+export interface BackupOptions {
+  /** The reader has supplied a passphrase, so it must open the backup. */
+  hasPassphrase?: boolean;
+  /** Receives what the reader should know about this backup. */
+  note?(line: string): void;
 }
 
+const ROOT_KEY = 'pki/root/ca.key';
+const BESIDE_PKI = ['ssh/id_ed25519', 'ssh/id_ed25519.pub', 'ssh/known_hosts', 'cluster.yaml'];
 const WITH_ROOT = 'with the key of the root';
 const HOW_TO_OPEN = 'To open it: openssl cms -decrypt -inform PEM -in FILE -inkey FILE -out all.tar';
 
-function titleOf({ pki }: StatePaths, bytes: number): string {
-  const root = has(join(pki, 'root', 'ca.key')) ? WITH_ROOT : 'without the key of the root';
-  return `Roots of trust, saved ${new Date().toISOString()}, ${bytes} bytes, ${root}`;
-}
-
-/** A later backup, made when the root is offline, must not take the place of the one that holds its key. */
-function assertRootIsNotLost({ pki }: StatePaths, file: string): void {
-  if (has(join(pki, 'root', 'ca.key')) || !readIf(file)?.split('\n')[0]?.endsWith(WITH_ROOT)) return;
-  throw new KfsError('pki-refused', `${file} contains the root's key, and the new backup wouldn't`, {
-    next: 'use another name for the new backup, and keep both',
-  });
-}
-
-async function backupKey(paths: StatePaths, ask: Ask): Promise<{ key: string; recipient: string }> {
-  const keyFile = join(paths.pki, 'backup', 'key.pem');
-  const recipient = join(paths.pki, 'backup', 'recipient.pem');
-  if (!has(keyFile) || !has(recipient)) {
-    const passphrase = await ask();
-    if (passphrase.length < SHORTEST) {
-      const next = `use ${SHORTEST} characters or more, or create a random passphrase: openssl rand -base64 24`;
-      throw new KfsError(
-        'pki-refused',
-        'the passphrase is too short, and anyone who gets the file could guess it',
-        { next },
-      );
-    }
-    replace(keyFile, await lock(newKey(3072), passphrase));
-    const about = ['-subj', '/CN=backup of the roots of trust', '-days', '36500', '-passin', 'fd:3'];
-    const made = await run('openssl', ['req', '-x509', '-new', '-key', keyFile, ...about], { passphrase });
-    replace(recipient, made.toString());
-  }
-  return { key: readFileSync(keyFile, 'utf8'), recipient };
-}
-
-/** 16 MiB and five rounds for each guess. */
-async function lock(key: string, passphrase: string): Promise<string> {
-  const scrypt = ['-scrypt', '-scrypt_N', '16384', '-scrypt_r', '8', '-scrypt_p', '5'];
-  const args = ['pkcs8', '-topk8', '-v2', 'aes-256-cbc', ...scrypt, '-passout', 'fd:3'];
-  return (await run('openssl', args, { input: key, passphrase })).toString();
-}
-//#endregion
-
-//#region restore
-/** Puts everything back into an empty place, or only the named files of the PKI folder. Returns what it wrote. */
-export async function restore(paths: StatePaths, file: string, only: string[], ask: Ask): Promise<string[]> {
-  if (!existsSync(file)) throw new KfsError('usage', `there is no file ${file}`);
-  if (only.length === 0 && filesBelow(paths.pki).length > 0) {
-    const next = `move ${paths.pki} away first, or name the files that you need with --only`;
-    throw new KfsError('pki-refused', `there are keys in ${paths.pki} already`, { next });
-  }
-  const archive = await open(file, await ask());
-  mkdirSync(paths.root, { recursive: true, mode: 0o700 });
-  for (const name of readdirSync(paths.root)) {
-    if (name.startsWith('.restore-')) rmSync(join(paths.root, name), { recursive: true });
-  }
-  const draft = mkdtempSync(join(paths.root, '.restore-'));
+/** Returns the file's first line. */
+export async function backup(
+  paths: StatePaths,
+  file: string,
+  ask: Ask,
+  options: BackupOptions = {},
+): Promise<string> {
   try {
-    await run('tar', ['--extract', '--no-same-owner', '--directory', draft], { input: archive });
-    return only.length > 0 ? some(draft, paths, only) : all(draft, paths);
+    assertWorthSaving(paths);
+    return await withLock(join(paths.root, 'backup.lock'), async () => {
+      const target = targetOf(paths, file);
+      assertReplaceable(paths, target);
+      const key = await backupKey(paths.pki, ask, options.hasPassphrase ?? false);
+      const title = await write(paths, target, key);
+      for (const line of notesOn(paths, key)) options.note?.(line);
+      return title;
+    });
+  } catch (error) {
+    throw unusable(file, error);
+  }
+}
+
+/** The names of the files to save. The root's key may be a link to a disk that is offline. */
+function namesToSave(paths: StatePaths): string[] {
+  const names = [...filesBehindLinks(paths.root, 'pki'), ...BESIDE_PKI];
+  const broken = ['ssh', ...names]
+    .filter(name => name !== ROOT_KEY)
+    .map(name => locate(paths, name))
+    .find(path => has(path) && !existsSync(path));
+  if (broken) throw brokenLink(broken);
+  return names.filter(name => statSync(locate(paths, name), { throwIfNoEntry: false })?.isFile());
+}
+
+function assertWorthSaving(paths: StatePaths): void {
+  const names = namesToSave(paths);
+  if (!names.includes('pki/root/ca.crt'))
+    throw new KfsError('pki-refused', `${paths.pki} contains nothing to save`, {
+      next: 'create the keys and certificates with `kfs pki init`',
+    });
+  const damaged = names.find(name => isDamagedKey(name, readFileSync(locate(paths, name))));
+  if (damaged)
+    throw new KfsError('pki-refused', `${locate(paths, damaged)} is damaged, so no backup was written`, {
+      next: 'move the file away, and restore it from an earlier backup with `kfs pki restore BACKUP --only PATH`',
+    });
+}
+
+/** Resolves the links in the part of a path that exists. */
+function realPathOf(path: string): string {
+  if (existsSync(path)) return realpathSync(path);
+  if (has(path)) throw brokenLink(path);
+  return join(realPathOf(dirname(path)), basename(path));
+}
+
+function targetOf({ pki }: StatePaths, file: string): string {
+  const target = realPathOf(resolve(file));
+  if (file.endsWith('/') || statSync(target, { throwIfNoEntry: false })?.isDirectory())
+    throw new KfsError('pki-refused', `${resolve(file)} is a directory`, {
+      next: `name a file, such as ${join(file, 'backup.pem')}`,
+    });
+  if (target.startsWith(`${realpathSync(pki)}/`))
+    throw new KfsError('pki-refused', `${file} would be inside the directory that it saves`, {
+      next: `name a file outside of ${pki}`,
+    });
+  return target;
+}
+
+/** A backup replaces only an empty file, or an earlier backup of the same keys. */
+function assertReplaceable(paths: StatePaths, file: string): void {
+  const old = existsSync(file) ? readCandidate(file) : '';
+  if (old === '') return;
+  const refusal = (why: string) =>
+    new KfsError('pki-refused', `${file} ${why}`, {
+      next: 'keep both: move that file away, or use another name for the new backup',
+    });
+  const oldKey = old && keyChecksumOf(old);
+  if (!oldKey) throw refusal("exists already, and isn't a complete backup");
+  const root = rootChecksum(paths);
+  if (
+    oldKey !== keyChecksumOf(readIf(backupKeyFile(paths.pki)) ?? '') ||
+    (headerOf(old, ROOT_CHECKSUM) ?? root) !== root
+  )
+    throw refusal('is a backup of other keys, or has another passphrase');
+  if (old.includes(WITH_ROOT) && !existsSync(locate(paths, ROOT_KEY)))
+    throw refusal("contains the root's key, and the new backup wouldn't");
+}
+
+function rootChecksum({ pki }: StatePaths): string {
+  const { publicKey } = new X509Certificate(readFileSync(join(pki, 'root', 'ca.crt')));
+  return hash('sha256', publicKey.export({ type: 'spki', format: 'der' }));
+}
+
+/** The new file replaces the former one only after it has been read back. */
+async function write(paths: StatePaths, file: string, key: BackupKey): Promise<string> {
+  const names = namesToSave(paths);
+  const archive = await archiveOf(paths, names);
+  const encrypt = ['cms', '-encrypt', '-binary', '-aes-256-gcm', '-outform', 'PEM', '-recip', key.recipient];
+  const oaep = ['-keyopt', 'rsa_padding_mode:oaep', '-keyopt', 'rsa_oaep_md:sha256'];
+  const sealed = await run('openssl', [...encrypt, ...oaep], { input: archive });
+  const root = names.includes(ROOT_KEY) ? WITH_ROOT : 'without the key of the root';
+  const title = `Roots of trust, saved ${new Date().toISOString()}, ${archive.length} bytes, ${root}`;
+  const text = [
+    title,
+    `${ROOT_CHECKSUM}: ${rootChecksum(paths)}`,
+    `${KEY_CHECKSUM}: ${keyChecksumOf(key.encrypted)}`,
+    HOW_TO_OPEN,
+    `${key.encrypted}${sealed}`,
+  ].join('\n');
+  const draft = `${file}.unverified-${process.pid}`;
+  try {
+    replace(draft, text);
+    const opens = key.passphrase === undefined || (await decrypt(draft, key.passphrase))?.equals(archive);
+    if (!opens || readIf(draft) !== text)
+      throw new KfsError('pki-refused', `the new backup can't be read back, so ${file} wasn't written`, {
+        next: `try another disk; if that fails too, delete ${key.recipient}, which kfs then creates again`,
+      });
+    renameSync(draft, file);
+    flush(dirname(file));
   } finally {
-    rmSync(draft, { recursive: true, force: true });
+    if (existsSync(draft)) rmSync(draft);
+  }
+  return title;
+}
+
+/** tar reads the files through a tree of links, so each gets its usual name, and no secret is copied to the disk. */
+async function archiveOf(paths: StatePaths, names: string[]): Promise<Buffer> {
+  const tree = mkdtempSync(join(tmpdir(), 'kfs-backup-'));
+  try {
+    for (const name of names) {
+      mkdirSync(dirname(join(tree, name)), { recursive: true, mode: 0o700 });
+      symlinkSync(locate(paths, name), join(tree, name));
+    }
+    const top = new Set(names.map(name => name.split('/')[0]!));
+    return await run('tar', [
+      '--create',
+      '--file=-',
+      '--dereference',
+      '--hard-dereference',
+      '--directory',
+      tree,
+      ...top,
+    ]);
+  } finally {
+    rmSync(tree, { recursive: true });
   }
 }
 
-function all(draft: string, paths: StatePaths): string[] {
-  const others = filesBelow(draft).filter(path => !path.startsWith('pki/'));
-  const written = filesBelow(join(draft, 'pki')).map(path => join('pki', path));
-  mkdirSync(dirname(paths.pki), { recursive: true, mode: 0o700 });
-  rmSync(paths.pki, { recursive: true, force: true });
-  renameSync(join(draft, 'pki'), paths.pki);
-  for (const path of others.filter(path => !has(join(paths.root, path)))) {
-    create(join(paths.root, path), readFileSync(join(draft, path), 'utf8'));
-    written.push(path);
-  }
-  return written;
+function* notesOn(paths: StatePaths, { passphrase }: BackupKey): Iterable<string> {
+  if (passphrase === undefined) yield 'To open it, you need the passphrase of your first backup.';
+  const text = readIf(paths.plan);
+  if (text === undefined) yield `It contains no plan, because there is none at ${paths.plan}.`;
+  const ownKey = text && parsePlan(text, paths.plan).plan?.ssh.key;
+  if (ownKey && ownKey !== paths.sshKey)
+    yield `It doesn't contain your own SSH key, ${ownKey}. Keep a copy of that, too.`;
 }
-
-function some(draft: string, paths: StatePaths, only: string[]): string[] {
-  const contents = only.map(path => [path, readIf(join(draft, 'pki', path))] as const);
-  for (const [path, content] of contents) {
-    const there = readIf(join(paths.pki, path));
-    const problem =
-      content === undefined
-        ? 'is not in the backup'
-        : there !== undefined && there !== content && 'is there already, and differs';
-    const next =
-      content === undefined
-        ? "write the file's path in the PKI directory (the first line of a backup says whether it contains the root's key)"
-        : 'move it away first';
-    if (problem) throw new KfsError('pki-refused', `${path} ${problem}`, { next });
-  }
-  for (const [path, content] of contents) replace(join(paths.pki, path), content!);
-  return only.map(path => join('pki', path));
-}
-
-/** The archive, or a refusal that says which of the two is wrong. */
-async function open(file: string, typed: string): Promise<Buffer> {
-  const test = (passphrase: string) =>
-    spawned('openssl', ['pkey', '-in', file, '-passin', 'fd:3', '-noout'], { passphrase });
-  const opened = await test(typed);
-  // Earlier versions took the mark with which some editors begin a file for a part of the passphrase.
-  const marked = `\uFEFF${typed}`;
-  const passphrase = opened.status === 0 ? typed : marked;
-  if (opened.status !== 0 && (await test(marked)).status !== 0) {
-    const next =
-      "check the passphrase for capital letters and spaces (if you've lost it, nothing can open the backup)";
-    throw new KfsError('pki-refused', `the passphrase does not open ${file}`, { next, cause: opened.stderr });
-  }
-  const args = ['cms', '-decrypt', '-inform', 'PEM', '-in', file, '-inkey', file, '-passin', 'fd:3'];
-  const archive = await spawned('openssl', args, { passphrase });
-  if (archive.status === 0) return archive.stdout;
-  throw new KfsError(
-    'pki-refused',
-    `${file} is damaged: its contents have changed since the backup was created`,
-    {
-      next: 'use another copy of the backup (nothing from this one was restored)',
-      cause: archive.stderr,
-    },
-  );
-}
-//#endregion

@@ -4,37 +4,48 @@
  */
 import {
   chmodSync,
-  closeSync,
-  fsyncSync,
+  existsSync,
   linkSync,
   lstatSync,
   mkdirSync,
-  openSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   renameSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
+import { flush } from '../../base/replace-file.ts';
+import type { StatePaths } from '../state.ts';
 
 export const has = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
 
 /** Text of a file, or undefined where there is none. */
-export const readIf = (path: string): string | undefined =>
-  has(path) ? readFileSync(path, 'utf8') : undefined;
+export function readIf(path: string): string | undefined {
+  try {
+    if (has(path) && !existsSync(path)) throw brokenLink(path);
+    return has(path) ? readFileSync(path, 'utf8') : undefined;
+  } catch (error) {
+    throw unusable(path, error, 'read');
+  }
+}
+
+/** Where a file of the state directory really is: `--plan` may name another place for the plan. */
+export const locate = (paths: StatePaths, name: string): string =>
+  name === 'cluster.yaml' ? paths.plan : join(paths.root, name);
 
 //#region write
 /** Makes the file unless it is there. Two programs that try at once agree: the second finds the first one's. */
-export function create(path: string, content: string): void {
+export function create(path: string, content: string | Buffer): void {
   finish(path, content, temporary => {
     try {
       linkSync(temporary, path);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     }
-    rmSync(temporary);
   });
 }
 
@@ -43,36 +54,59 @@ export function replace(path: string, content: string): void {
   finish(path, content, temporary => renameSync(temporary, path));
 }
 
-function finish(path: string, content: string, take: (temporary: string) => void): void {
+function finish(path: string, content: string | Buffer, take: (temporary: string) => void): void {
   const folder = dirname(path);
+  const temporary = join(folder, `.${basename(path)}.${process.pid}.part`);
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
-    const temporary = join(folder, `.${basename(path)}.${process.pid}.part`);
     rmSync(temporary, { force: true });
     writeFileSync(temporary, content, { flag: 'wx', mode: 0o600, flush: true });
     take(temporary);
-    const entry = openSync(folder, 'r');
-    fsyncSync(entry);
-    closeSync(entry);
+    flush(folder);
   } catch (error) {
-    throw unwritable(path, error);
+    throw unusable(path, error, 'write');
+  } finally {
+    if (existsSync(temporary)) rmSync(temporary);
   }
 }
 //#endregion
 
-function unwritable(path: string, cause: unknown): unknown {
-  const { code, message } = cause as NodeJS.ErrnoException;
-  const full = code === 'ENOSPC' || code === 'EDQUOT';
-  if (full)
+/** Puts an error of the file system into words. Any other error is returned as it is. */
+export function unusable(path: string, cause: unknown, verb = 'use'): unknown {
+  const { code, message, syscall } = cause as NodeJS.ErrnoException;
+  if (syscall === undefined) return cause;
+  if (code === 'ENOSPC' || code === 'EDQUOT')
     return new KfsError('disk-full', `no space left to write ${path}`, {
       cause,
       next: 'free some space, then run the same command again',
     });
-  if (code === undefined) return cause;
-  return new KfsError('pki-refused', `cannot write ${path}: ${message}`, {
+  const remedy =
+    code === 'EACCES' || code === 'EPERM' ? 'correct the permissions' : 'check the path and its disk';
+  return new KfsError('pki-refused', `cannot ${verb} ${path}: ${message}`, {
     cause,
-    next: 'correct the permissions, then run the same command again',
+    next: `${remedy}, then run the same command again`,
   });
+}
+
+export const brokenLink = (path: string): KfsError =>
+  new KfsError('pki-refused', `${path} is a link to something that isn't there`, {
+    next: 'connect the disk to which it leads, or remove the link',
+  });
+
+/** The files at or below `name`, relative to `folder` and sorted. Links are followed, and a broken one is listed. */
+export function filesBehindLinks(folder: string, name = '', parents: string[] = []): string[] {
+  const path = join(folder, name);
+  try {
+    if (!has(path)) return [];
+    if (!existsSync(path) || !statSync(path).isDirectory()) return [name];
+    const real = realpathSync(path);
+    if (parents.includes(real)) return [];
+    return readdirSync(path)
+      .flatMap(entry => filesBehindLinks(folder, join(name, entry), [...parents, real]))
+      .sort();
+  } catch (error) {
+    throw unusable(path, error, 'read');
+  }
 }
 
 /** Every file below a folder, with its mode, as paths relative to it; sorted. Links are not followed. */
@@ -88,6 +122,7 @@ export function filesBelow(folder: string, below = ''): string[] {
 
 /** Takes away every right of group and others, and what a killed run left half-written. */
 export function tidy(folder: string): { file: string; why: string }[] {
+  if (has(folder) && !existsSync(folder)) throw brokenLink(folder);
   const [drafts, files] = partition(filesBelow(folder), file => DRAFT.test(basename(file)));
   const left = drafts.filter(file => !alive(Number(DRAFT.exec(basename(file))?.[1])));
   for (const file of left) rmSync(join(folder, file), { force: true });

@@ -15,6 +15,7 @@ after(cleanUp);
 const DOOMED = `
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
+const { init } = await import(process.argv[3]);
 let left = Number(process.argv[2]);
 const half = fs.writeFileSync;
 for (const name of ['writeFileSync', 'openSync', 'fsyncSync', 'closeSync', 'linkSync', 'renameSync', 'rmSync']) {
@@ -28,7 +29,6 @@ for (const name of ['writeFileSync', 'openSync', 'fsyncSync', 'closeSync', 'link
   };
 }
 syncBuiltinESMExports();
-const { init } = await import(process.argv[3]);
 init(JSON.parse(process.argv[4]), JSON.parse(process.argv[5]));
 `;
 

@@ -5,7 +5,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { filesBelow } from './files.ts';
+import { filesBehindLinks } from './files.ts';
 import { isDue } from './lifetime.ts';
 import type { CertificateSummary } from './summary.ts';
 
@@ -14,7 +14,7 @@ const USAGES: Record<string, string> = { '1.3.6.1.5.5.7.3.1': 'server', '1.3.6.1
 
 /** All certificates below the folder, CAs first; the copies of a CA in the machines' folders are left out. */
 export function inventory(pkiDir: string, now = new Date()): CertificateSummary[] {
-  return filesBelow(pkiDir)
+  return filesBehindLinks(pkiDir)
     .filter(file => file.endsWith('.crt'))
     .map(file => summary(pkiDir, file, now))
     .filter(({ isCa, file }) => !(isCa && file.startsWith('machines/')))

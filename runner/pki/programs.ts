@@ -1,7 +1,5 @@
 /** Runs `openssl`, `tar` and the like with their input in memory: nothing that is secret touches the disk. */
-import { spawn } from 'node:child_process';
-import type { Writable } from 'node:stream';
-import { buffer, text } from 'node:stream/consumers';
+import { execa } from 'execa';
 import { KfsError } from '../../base/errors.ts';
 
 export interface Input {
@@ -30,26 +28,17 @@ export async function run(program: string, args: string[], input: Input = {}): P
 
 /** Rejects only when there is no such program. */
 export async function spawned(program: string, args: string[], { input, passphrase }: Input): Promise<Ended> {
-  const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe', 'pipe'] });
-  const ended = new Promise<number | null>((resolve, reject) => {
-    child.once('error', cause =>
-      reject(
-        new KfsError('host-unsupported', `${program} can't be started: ${cause.message}`, {
-          cause,
-          next: `install ${program}`,
-        }),
-      ),
-    );
-    child.once('close', resolve);
+  const secret = passphrase === undefined ? 'ignore' : Buffer.from(`${passphrase}\n`);
+  const { exitCode, signal, code, stdout, stderr } = await execa(program, args, {
+    stdio: ['pipe', 'pipe', 'pipe', secret],
+    input: input ?? '',
+    encoding: 'buffer',
+    stripFinalNewline: false,
+    reject: false,
   });
-  give(child.stdin, input ?? '');
-  give(child.stdio[3] as Writable, passphrase === undefined ? '' : `${passphrase}\n`);
-  const [status, stdout, stderr] = await Promise.all([ended, buffer(child.stdout), text(child.stderr)]);
-  return { status, stdout, stderr };
-}
-
-/** A program that ends without having read everything is no error here; its status tells. */
-function give(stream: Writable, content: string | Buffer): void {
-  stream.on('error', () => undefined);
-  stream.end(content);
+  if (exitCode === undefined && signal === undefined)
+    throw new KfsError('host-unsupported', `${program} can't be started: ${code}`, {
+      next: `install ${program}`,
+    });
+  return { status: exitCode ?? null, stdout: Buffer.from(stdout), stderr: Buffer.from(stderr).toString() };
 }

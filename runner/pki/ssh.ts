@@ -1,7 +1,8 @@
 /** SSH keys: the reader's own, and one for each machine, by which the first contact is trusted already. */
-import { execFileSync } from 'node:child_process';
+
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
+import { execaSync } from 'execa';
 import { KfsError } from '../../base/errors.ts';
 import type { Plan, PlannedMachine } from '../plan/plan.ts';
 import type { StatePaths } from '../state.ts';
@@ -61,7 +62,7 @@ function generate(path: string, comment: string): string {
 
 function keygen(...args: string[]): string {
   try {
-    return execFileSync('ssh-keygen', args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
+    return execaSync('ssh-keygen', args, { stdin: 'ignore', stripFinalNewline: false }).stdout;
   } catch (error) {
     const { code, stderr } = error as NodeJS.ErrnoException & { stderr?: string };
     if (code === 'ENOENT') {

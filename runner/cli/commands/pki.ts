@@ -1,7 +1,9 @@
 /** `kfs pki`: makes, shows, renews, saves and restores the roots of trust; what makes them is loaded only then. */
+import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Command } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
+import { assertHere, handedOverSince } from '../../journal/handover.ts';
 import { PARTS, type Part } from '../../pki/entry.ts';
 import type { Change, Options } from '../../pki/init.ts';
 import type { CertificateSummary } from '../../pki/summary.ts';
@@ -55,10 +57,11 @@ interface MakeFlags {
 async function make(command: Command, parts: string[], flags: MakeFlags, due: boolean): Promise<void> {
   const context = globals(command);
   const { paths, json } = context;
+  assertHere(paths.journal);
   const plan = loadPlan(paths.plan);
   const options: Options = { due };
   if (parts.length > 0) options.parts = parts.map(knownPart);
-  if (flags.machine)
+  if (flags.machine !== undefined)
     options.machine = known(
       flags.machine,
       plan.machines.map(({ name }) => name),
@@ -128,12 +131,23 @@ function registerSaving(pki: Command): void {
     .description('save everything in one encrypted file, which any OpenSSL can open')
     .argument('<file>')
     .option(...option)
-    .addHelpText('after', `${PASSPHRASE_HELP} Only the first backup needs it.`)
+    .addHelpText(
+      'after',
+      `${PASSPHRASE_HELP} Only the first backup needs it. Later ones have the same passphrase,\nand are tested with it if you name its file.`,
+    )
     .action(async (file: string, flags: PassphraseFlags, command: Command) => {
       const { paths, json } = globals(command);
       const { backup } = await import('../../pki/backup.ts');
-      const title = await backup(paths, file, () => askPassphrase(flags.passphraseFile, true));
-      print(json, { file, title }, `${file}  ${title}\n`);
+      const { passphraseFile } = flags;
+      const notes: string[] = [];
+      const title = await backup(paths, file, isNew => askPassphrase(passphraseFile, isNew), {
+        // The book's step still names the file after the reader has deleted it.
+        hasPassphrase: passphraseFile !== undefined && existsSync(passphraseFile),
+        note: line => notes.push(line),
+      });
+      if (handedOverSince(paths.journal) !== undefined)
+        notes.push("It doesn't contain the keys that the cluster has created since kfs install away.");
+      print(json, { file, title, notes }, `${[`${file}  ${title}`, ...notes].join('\n')}\n`);
     });
   pki
     .command('restore')
@@ -148,8 +162,10 @@ function registerSaving(pki: Command): void {
     .action(async (file: string, flags: PassphraseFlags & { only?: string[] }, command: Command) => {
       const { paths, json } = globals(command);
       const ask = () => askPassphrase(flags.passphraseFile, false);
-      const { restore } = await import('../../pki/backup.ts');
-      const written = await restore(paths, file, flags.only ?? [], ask);
+      const { restore } = await import('../../pki/restore.ts');
+      const written = await restore(paths, file, flags.only ?? [], ask, line =>
+        process.stderr.write(`${line}\n`),
+      );
       print(
         json,
         written,

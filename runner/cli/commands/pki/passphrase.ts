@@ -7,12 +7,19 @@ import { KfsError } from '../../../../base/errors.ts';
 export async function askPassphrase(file: string | undefined, twice: boolean): Promise<string> {
   if (file !== undefined) return firstLine(file, twice);
   if (!process.stdin.isTTY) return firstLine(0, twice);
-  const { password } = await import('@inquirer/prompts');
-  const passphrase = await password({ message: 'Passphrase of the backup:' });
-  if (twice && (await password({ message: 'The same passphrase again:' })) !== passphrase) {
+  const passphrase = await prompt('Passphrase of the backup:');
+  if (twice && (await prompt('The same passphrase again:')) !== passphrase) {
     throw new KfsError('usage', 'the two passphrases differ', { next: 'try again' });
   }
   return passphrase;
+}
+
+/** Asks on standard error, because standard output may be JSON. */
+async function prompt(message: string): Promise<string> {
+  const { password } = await import('@inquirer/prompts');
+  return password({ message }, { output: process.stderr }).catch((error: Error) => {
+    throw error.name === 'ExitPromptError' ? new KfsError('interrupted', 'you entered no passphrase') : error;
+  });
 }
 
 /** What could not be typed again from paper is refused for a new one; an old one was made of it as it is. */

@@ -1,7 +1,10 @@
 /** The mark of a journal that is somewhere else for now: whoever wrote on here would begin a second history. */
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
+import { flush, replaceFile } from '../../base/replace-file.ts';
+
+export const WITHOUT_CLUSTER = 'kfs install back --without-cluster';
 
 const fileOf = (journalFile: string): string => join(dirname(journalFile), 'away');
 
@@ -15,13 +18,18 @@ export function handedOverSince(journalFile: string): string | undefined {
 }
 
 export const markHandedOver = (journalFile: string, since: Date): void =>
-  writeFileSync(fileOf(journalFile), `${since.toISOString()}\n`);
+  replaceFile(fileOf(journalFile), `${since.toISOString()}\n`);
 
-export const markTakenBack = (journalFile: string): void => rmSync(fileOf(journalFile), { force: true });
+export function markTakenBack(journalFile: string): void {
+  rmSync(fileOf(journalFile), { force: true });
+  flush(dirname(journalFile));
+}
 
 export function assertHere(journalFile: string): void {
   const since = handedOverSince(journalFile);
   if (since === undefined) return;
   const message = `since ${since}, the cluster has your plan, keys, and progress, because you ran kfs install away`;
-  throw new KfsError('state-busy', message, { next: 'take them back: kfs install back' });
+  throw new KfsError('state-busy', message, {
+    next: `take them back: kfs install back (if the cluster is down: ${WITHOUT_CLUSTER})`,
+  });
 }

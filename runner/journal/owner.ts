@@ -1,65 +1,54 @@
-/**
- * One writer a state directory. The lock is SQLite's own on a file beside the journal: the kernel ends it with
- * the process, however that dies, so there is never a stale one. Who holds it is written beside it, to be named.
- */
+/** A state directory has one writer, who holds a lock beside the journal. Its process id is there too, for messages. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { DatabaseSync } from 'node:sqlite';
 import { KfsError } from '../../base/errors.ts';
+import { type Lock, tryLock } from '../../base/lock.ts';
 import { assertHere } from './handover.ts';
-import { isBusy, journalError } from './sqlite-error.ts';
-
-export interface Owner {
-  release(): void;
-}
-
-/** The garbage collector closes a database to which nothing refers, and that would end its lock. */
-const held = new Set<DatabaseSync>();
+import { journalError } from './sqlite-error.ts';
 
 /** Throws state-busy, naming the other's pid, while another process (or another journal of this one) owns it. */
-export function takeOwnership(journalFile: string): Owner {
-  const lockFile = join(dirname(journalFile), 'owner.lock');
-  const nameFile = join(dirname(journalFile), 'owner.pid');
-  assertHere(journalFile);
-  const lock = openLock(lockFile);
+export function takeOwnership(journalFile: string): Lock {
+  const lock = lockJournal(journalFile);
   try {
-    lock.exec('BEGIN EXCLUSIVE');
+    // Under the lock, because a handover may have ended a moment ago.
+    assertHere(journalFile);
+    return lock;
   } catch (error) {
-    lock.close();
-    throw isBusy(error) ? busy(dirname(journalFile), nameFile) : journalError(error, lockFile);
+    lock.release();
+    throw error;
   }
+}
+
+/** Also works while the cluster has the journal. `next` replaces the usual advice if the lock is taken. */
+export function lockJournal(journalFile: string, next?: string): Lock {
+  const nameFile = join(dirname(journalFile), 'owner.pid');
+  let lock = tryLock(join(dirname(journalFile), 'owner.lock'));
+  if (!lock) throw busy(dirname(journalFile), nameFile, next);
   try {
     writeFileSync(nameFile, `${process.pid}\n`);
   } catch (error) {
-    lock.close();
+    lock.release();
     throw journalError(error, nameFile);
   }
-  held.add(lock);
   return {
     release() {
-      if (!held.delete(lock)) return;
+      if (!lock) return;
       rmSync(nameFile, { force: true });
-      lock.close();
+      lock.release();
+      lock = undefined;
     },
   };
 }
 
-function openLock(file: string): DatabaseSync {
-  try {
-    return new DatabaseSync(file);
-  } catch (error) {
-    throw journalError(error, file);
-  }
-}
-
-function busy(dir: string, nameFile: string): KfsError {
+function busy(dir: string, nameFile: string, next?: string): KfsError {
   const pid = readPid(nameFile);
   const who = pid === undefined ? 'another runner' : `another runner, process ${pid},`;
   return new KfsError('state-busy', `${who} is using the state directory ${dirname(dir)}`, {
     next:
-      pid === undefined
+      next ??
+      (pid === undefined
         ? 'end that runner first'
-        : `use that runner, end it (kill ${pid}), or use another directory with --state`,
+        : `use that runner, end it (kill ${pid}), or use another directory with --state`),
   });
 }
 

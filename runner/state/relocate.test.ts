@@ -11,7 +11,7 @@ test('scripts and settings name the folder that they are in now, and nothing els
   mkdirSync(join(folder, 'bin'));
   const [script, other] = [join(folder, 'bin', 'kubectl'), join(folder, 'data')];
   writeFileSync(script, 'ssh -F "/tmp/bücher/ssh/config" /tmp/bücher /tmp/bücher-2/x\n', { mode: 0o755 });
-  const bytes = Buffer.from([0xff, 0, 0x80, 10]);
+  const bytes = Buffer.from([0xff, 0, ...Buffer.from('/tmp/bücher'), 10]);
   writeFileSync(other, bytes);
   await relocate([join(folder, 'bin'), other], { '/tmp/bücher': '/home/$&/new' });
   assert.equal(

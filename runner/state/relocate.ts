@@ -11,17 +11,22 @@ const whole = (pattern: string): RegExp => new RegExp(`(?<!\\w)(?:${pattern})(?!
 const asBytes = (folder: string): string => Buffer.from(folder).toString('latin1');
 const literal = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 
-/** In every small file at or below `paths`, each folder of `moves` becomes its value. One may be inside another. */
+/** What happened stays as it was recorded. A transcript must also keep the length that its timing and digest state. */
+const HISTORY = /\/journal\/(transcripts\/)?[^/]+\.(sqlite(-\w+)?|raw|timing)$/;
+
+/** In every small text file at or below `paths`, each folder of `moves` becomes its value. One may be inside another. */
 export async function relocate(paths: string[], moves: Record<string, string>): Promise<void> {
   if (Object.entries(moves).every(([from, to]) => from === to)) return;
   const places = new Map(Object.entries(moves).map(([from, to]) => [asBytes(from), asBytes(to)]));
   const longestFirst = [...places.keys()].sort((one, other) => other.length - one.length);
   const folders = whole(longestFirst.map(literal).join('|'));
   for (const file of (await Promise.all(paths.map(filesAt))).flat()) {
+    if (HISTORY.test(file)) continue;
     const { size, atime, mtime } = await stat(file);
     const text = size > LARGEST ? '' : await readFile(file, 'latin1');
     const moved = text.replace(folders, folder => places.get(folder)!);
-    if (moved === text) continue;
+    // In a binary file, a path of another length would shift everything after it.
+    if (moved === text || text.includes('\0')) continue;
     await writeFile(file, moved, 'latin1');
     await utimes(file, atime, mtime);
   }

@@ -1,14 +1,12 @@
 /** What the cluster needs to do the workstation's work for new machines, and where it keeps it. */
 import { createHash } from 'node:crypto';
-import { existsSync, globSync, statSync } from 'node:fs';
-import { cp } from 'node:fs/promises';
-import { join, matchesGlob, relative } from 'node:path';
+import { globSync, statSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { cacheFolder } from '../../../software/builder/cache.ts';
 import { madeImage } from '../../../software/os-image/build.ts';
 import { ensureLoaders } from '../../../software/os-image/loaders.ts';
 import { formatSums, readSums, type Sums } from '../../../software/sums.ts';
 import { BOOT_PARTS } from '../../install/boot-files.ts';
-import { relocate } from '../../state/relocate.ts';
 import type { StatePaths } from '../../state.ts';
 import { CHECKOUT } from '../../state.ts';
 import { programFiles } from './program-files.ts';
@@ -81,32 +79,6 @@ export async function softwareBundle(mirror: string, there: Sums): Promise<Bundl
     linked: true,
     outdated: Object.keys(there).filter(name => !(name in here)),
   };
-}
-
-/** The plan, the keys but for the root's, the configs, and the journal. These go there each time, and come back. */
-export const STATE = [
-  ...['cluster.yaml', 'admin.kubeconfig', 'newcomer.kubeconfig'],
-  ...['ssh', 'pki', 'bin', 'os', 'journal'],
-];
-const NOT_SENT = [
-  'pki/root/*.key',
-  'pki/backup',
-  'os/stick.img',
-  'os/network',
-  'ssh/to-*',
-  'journal/owner.*',
-  // Thousands of small files, which nobody reads there.
-  'journal/transcripts/*',
-];
-
-/** Into a folder from which it can be sent: its files name the folder that they are going to. Resolves with their names. */
-export async function copyState(root: string, draft: string): Promise<string[]> {
-  const sent = STATE.filter(name => existsSync(join(root, name)));
-  const filter = (path: string) => !NOT_SENT.some(pattern => matchesGlob(relative(root, path), pattern));
-  for (const name of sent)
-    await cp(join(root, name), join(draft, name), { recursive: true, preserveTimestamps: true, filter });
-  await relocate([draft], { [root]: SHARED });
-  return sent;
 }
 
 /** Changes with each file of our own; the packages are pinned by the lock file. */

@@ -15,7 +15,7 @@ class Here extends Remote {
   first = '';
 
   override argv(script: string): string[] {
-    return ['bash', '-c', `sudo() { "$@"; }\n${this.first}\n${script}`];
+    return ['bash', '-c', `sudo() { "$@"; }\nsync() { :; }\n${this.first}\n${script}`];
   }
 }
 

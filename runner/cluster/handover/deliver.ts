@@ -1,7 +1,7 @@
 /** Brings a bundle to the cluster. One that didn't arrive whole is sent again the next time. */
 import { shellWord } from '../../../base/shell-word.ts';
 import { type Bundle, SHARED } from './bundles.ts';
-import type { Remote } from './remote.ts';
+import { LIMIT_MS, type Remote } from './remote.ts';
 
 const markOf = ({ name }: Bundle, shared: string): string => `${shared}/.sent-${name}`;
 
@@ -15,9 +15,12 @@ export async function deliver(machine: Remote, bundle: Bundle, shared = SHARED):
   const store = into.includes('.tar')
     ? `sudo tee ${place} >/dev/null`
     : `sudo mkdir --parents ${place} && sudo tar --extract --directory=${place}`;
-  if (files.length > 0) await machine.send(files, store, linked);
+  // Flushed, because the list and the mark must not outlast the files when this machine fails.
+  const storeAndFlush = `${store} && sudo sync --file-system ${shared}`;
+  await machine.run(`sudo rm --force ${markOf(bundle, shared)}`);
+  if (files.length > 0) await machine.send(files, storeAndFlush, LIMIT_MS.bundle, linked);
   // Only now: the other end can't tell that tar has failed here.
-  if (list) await machine.send(list, store, linked);
+  if (list) await machine.send(list, storeAndFlush, LIMIT_MS.bundle, linked);
   await machine.run(`echo ${id} | sudo tee ${markOf(bundle, shared)} >/dev/null`);
   const old = outdated.map(file => shellWord(`${place}/${file}`));
   if (old.length > 0) await machine.run(`sudo rm --force ${old.join(' ')}`);

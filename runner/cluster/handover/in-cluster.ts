@@ -7,10 +7,10 @@ import { loadPlan } from '../../plan/load.ts';
 import { subjectsOf } from '../../plan/plan.ts';
 import type { StatePaths } from '../../state.ts';
 import { SHARED } from './bundles.ts';
-import { Remote } from './remote.ts';
+import { LIMIT_MS, Remote } from './remote.ts';
 
 /** Active on the one machine that has the API's address; the services for new machines belong to it. */
-export const TARGET = 'api-address.target';
+const TARGET = 'api-address.target';
 
 const SHARED_FILES = dirname(SHARED);
 
@@ -19,7 +19,9 @@ const ENVIRONMENT = ['STANDS_IN_FOR_WORKSTATION=yes', 'HOME=/root', `XDG_CACHE_H
 
 /** Port 69 (TFTP) is the last that opens for machines that start from the network. */
 const SERVED = 'test -n "$(ss --no-header --udp --listening --numeric \'sport = :69\')"';
-const SERVED_MS = 5 * 60_000;
+const SERVED_MS = 20 * 60_000;
+const CONNECTION_ATTEMPTS = 3;
+const STOP_MS = 15_000;
 const LOOK_MS = 3000;
 
 /** The ssh command that runs `kfs` with the plan and the keys that the cluster was given. */
@@ -42,7 +44,7 @@ export async function anyControl(paths: StatePaths): Promise<Remote> {
   const names = subjectsOf(loadPlan(paths.plan), 'control');
   for (const name of names) {
     const machine = new Remote(name, paths);
-    const found = await machine.run(`findmnt --noheadings ${SHARED_FILES}`).catch(() => '');
+    const found = await machine.run(`findmnt --noheadings ${SHARED_FILES}`, LIMIT_MS.probe).catch(() => '');
     if (found) return machine;
   }
   throw new KfsError(
@@ -54,10 +56,32 @@ export async function anyControl(paths: StatePaths): Promise<Remote> {
   );
 }
 
-export function atAll(paths: StatePaths, script: string): Promise<PromiseSettledResult<string>[]> {
+async function atAll(
+  paths: StatePaths,
+  script: string,
+  limitMs = LIMIT_MS.probe,
+): Promise<PromiseSettledResult<string>[]> {
   const names = subjectsOf(loadPlan(paths.plan), 'control');
-  // One that is off has no services to start or to stop.
-  return Promise.allSettled(names.map(name => new Remote(name, paths).run(script)));
+  return Promise.allSettled(names.map(name => new Remote(name, paths).run(script, limitMs)));
+}
+
+/** The services end, and start again if the plan is there. `reached` is a machine that is known to be on. */
+export async function restartServices(paths: StatePaths, reached: Remote): Promise<void> {
+  const restart = `if systemctl is-active --quiet ${TARGET}; then sudo systemctl try-restart ${TARGET}; fi`;
+  const restartOn = (name: string, attempt: number): Promise<unknown> =>
+    new Remote(name, paths).run(restart).catch((error: KfsError) => {
+      if (error.code !== 'machine-unreachable') throw error;
+      // A busy machine may miss a connection. One that is off has no services to start or to stop.
+      if (attempt < CONNECTION_ATTEMPTS) return restartOn(name, attempt + 1);
+      if (name === reached.name) throw error;
+      return undefined;
+    });
+  await Promise.all(subjectsOf(loadPlan(paths.plan), 'control').map(name => restartOn(name, 1)));
+}
+
+/** Doesn't touch the shared file system, so the services start again when the API's address moves. */
+export async function tryToStopServices(paths: StatePaths): Promise<void> {
+  await atAll(paths, "sudo systemctl stop --no-block 'kfs-away@*.service'", STOP_MS).catch(() => {});
 }
 
 /** Resolves when one of the machines answers those that start from the network. */

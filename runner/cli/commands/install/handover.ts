@@ -1,21 +1,38 @@
 /** `kfs install away` and `back`: the cluster installs new machines while the workstation is off. */
 import type { Command } from 'commander';
-import { handOver, takeBack } from '../../../cluster/handover/transfer.ts';
+import { handedOverSince } from '../../../journal/handover.ts';
+import type { StatePaths } from '../../../state.ts';
 import { globals, teller } from '../../context.ts';
+
+const transfer = () => import('../../../cluster/handover/transfer.ts');
 
 export function register(install: Command): void {
   install
     .command('away')
     .description('let the cluster install machines while this computer is off, with your plan and keys')
     .action(async (_flags: object, command: Command) => {
-      const at = globals(command);
-      await handOver(at.paths, teller(at));
+      await report(command, (await transfer()).handOver);
     });
   install
     .command('back')
     .description('take the plan, the keys, and the progress back from the cluster')
-    .action(async (_flags: object, command: Command) => {
-      const at = globals(command);
-      await takeBack(at.paths, teller(at));
+    .option(
+      '--without-cluster',
+      "if the cluster is down: go on with the copy that is here, without the cluster's changes",
+    )
+    .action(async (flags: { withoutCluster?: boolean }, command: Command) => {
+      const { takeBack, takeBackWithoutCluster } = await transfer();
+      await report(command, flags.withoutCluster ? takeBackWithoutCluster : takeBack);
     });
+}
+
+async function report(
+  command: Command,
+  work: (paths: StatePaths, tell: (line: string) => void) => Promise<void>,
+): Promise<void> {
+  const at = globals(command);
+  const messages: string[] = [];
+  await work(at.paths, at.json ? line => messages.push(line) : teller(at));
+  const away = handedOverSince(at.paths.journal) !== undefined;
+  if (at.json) process.stdout.write(`${JSON.stringify({ away, messages })}\n`);
 }

@@ -1,10 +1,14 @@
 /**
  * Who may be installed over the network, kept as files: `armed/<mac>.json` while a machine may ask for its config,
  * `handed/<mac>.json` once it has. To hand a config out is to rename the one to the other, which only one of two
- * requests can do, whoever asks and however many servers there are.
+ * requests can do, whoever asks and however many servers there are. Whoever changes a file holds the lock.
  */
-import { mkdir, readdir, readFile, rename, rm } from 'node:fs/promises';
+import { mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { z } from 'zod';
+import { readJson } from '../../base/json-file.ts';
+import { withLock } from '../../base/lock.ts';
+import { flush } from '../../base/replace-file.ts';
 import type { Job } from '../../software/os-image/job.ts';
 import { replaceJson } from './folder.ts';
 import type { OwnAddress } from './own-address.ts';
@@ -27,11 +31,33 @@ export interface Arming extends InstallMachine {
   joins?: boolean;
 }
 
+const armingSchema = z.object({
+  name: z.string(),
+  disk: z.string(),
+  erase: z.boolean().optional(),
+  time: z.array(z.string()).optional(),
+  mac: z.string(),
+  address: z.string(),
+  own: z.object({ address: z.string(), router: z.string(), dns: z.array(z.string()) }).optional(),
+  until: z.iso.datetime(),
+  joins: z.boolean().optional(),
+});
+
+type Kind = 'armed' | 'handed';
+
 export type Claim = { arming: Arming } | { status: 403 | 409; machine?: string; reason: string };
 
-/** Which machine an arming is for, and what it allows to be erased. */
-const WHO = ['name', 'mac'] as const;
-const WHAT = [...WHO, 'disk', 'erase'] as const;
+type Agreement = (planned: InstallMachine, arming: Arming) => boolean;
+
+const sameMachine: Agreement = (planned, arming) =>
+  planned.name === arming.name && planned.mac === arming.mac;
+
+/** What the reader has allowed to be erased, and what the machine's config was made for. */
+const sameInstallation: Agreement = (planned, arming) =>
+  sameMachine(planned, arming) &&
+  planned.disk === arming.disk &&
+  planned.erase === arming.erase &&
+  planned.address === (arming.own?.address.split('/')[0] ?? arming.address);
 
 export class Armings {
   readonly #folder: string;
@@ -47,19 +73,25 @@ export class Armings {
   async arm(machine: InstallMachine, until: Date, joins = false): Promise<Arming> {
     const mac = machine.mac.toLowerCase();
     const arming = { ...machine, mac, until: until.toISOString(), ...(joins && { joins }) };
-    await mkdir(join(this.#folder, 'handed'), { recursive: true, mode: 0o700 });
-    await rm(this.#file('handed', mac), { force: true });
-    await replaceJson(this.#file('armed', mac), arming);
+    await this.#locked(async () => {
+      await rm(this.#file('handed', mac), { force: true });
+      replaceJson(this.#file('armed', mac), arming);
+    });
     return arming;
   }
 
-  disarm({ mac }: InstallMachine): Promise<void> {
-    return rm(this.#file('armed', mac), { force: true });
+  /** Also for a network card that the machine had earlier: that arming would hold again if the plan changed back. */
+  disarm({ name, mac }: InstallMachine): Promise<void> {
+    return this.#locked(async () => {
+      await rm(this.#file('armed', mac), { force: true });
+      for (const arming of await this.#all('armed'))
+        if (arming.name === name) await rm(this.#file('armed', arming.mac));
+    });
   }
 
   /** What stands about a machine; of an arming that has ended nothing does. */
   async of({ mac }: InstallMachine): Promise<{ armed?: Arming; handed?: Arming }> {
-    const [armed, handed] = await Promise.all([this.#read('armed', mac), this.#read('handed', mac)]);
+    const [armed, handed] = [this.#read('armed', mac), this.#read('handed', mac)];
     return { ...(armed && this.#holds(armed) && { armed }), ...(handed && { handed }) };
   }
 
@@ -78,23 +110,25 @@ export class Armings {
   /** Names of the machines that have received their config, and on which the book's steps are to be run now. */
   async joining(): Promise<string[]> {
     const all = await this.#all('handed');
-    return all.flatMap(arming => (arming.joins && this.#isPlanned(arming, WHO) ? [arming.name] : [])).sort();
+    return all
+      .flatMap(arming => (arming.joins && this.#isPlanned(arming, sameMachine) ? [arming.name] : []))
+      .sort();
   }
 
   /** Nothing is left to do on the machine without being asked. */
-  async joined(name: string): Promise<void> {
-    for (const arming of await this.#all('handed')) {
-      if (arming.name !== name) continue;
-      await replaceJson(this.#file('handed', arming.mac), { ...arming, joins: false });
-    }
+  joined(name: string): Promise<void> {
+    return this.#locked(async () => {
+      for (const arming of await this.#all('handed'))
+        if (arming.name === name) replaceJson(this.#file('handed', arming.mac), { ...arming, joins: false });
+    });
   }
 
   /** Whether a machine with these cards, asking from this address, may have its config. Changes nothing yet. */
   async claim(macs: string[], from: string): Promise<Claim> {
     for (const mac of macs) {
-      const armed = await this.#read('armed', mac);
-      if (armed) return judge(armed, from, this.#isPlanned(armed, WHAT));
-      const handed = await this.#read('handed', mac);
+      const armed = this.#read('armed', mac);
+      if (armed) return judge(armed, from, this.#isPlanned(armed, sameInstallation));
+      const handed = this.#read('handed', mac);
       if (handed) {
         const reason = `${handed.name} has already received its config. To install it again: kfs install arm ${handed.name}`;
         return { status: 409, machine: handed.name, reason };
@@ -104,52 +138,61 @@ export class Armings {
     return { status: 403, reason: `no machine with ${cards} is armed` };
   }
 
-  //#region take
-  /** False when another request was faster. */
-  async take({ mac }: Arming): Promise<boolean> {
-    try {
-      await rename(this.#file('armed', mac), this.#file('handed', mac));
-      return true;
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false;
-      throw error;
-    }
+  /** False when another request was faster, or the machine was disarmed or armed anew meanwhile. */
+  take(arming: Arming): Promise<boolean> {
+    return this.#move(arming, 'armed', 'handed');
   }
-  //#endregion
 
   /** After a `take` of which nothing came; unless the machine was armed anew meanwhile. */
-  async giveBack({ mac }: Arming): Promise<void> {
-    await rename(this.#file('handed', mac), this.#file('armed', mac)).catch(
-      (error: NodeJS.ErrnoException) => {
-        if (error.code !== 'ENOENT') throw error;
-      },
-    );
+  async giveBack(arming: Arming): Promise<void> {
+    await this.#move(arming, 'handed', 'armed');
+  }
+
+  #move({ mac, until }: Arming, from: Kind, to: Kind): Promise<boolean> {
+    return this.#locked(async () => {
+      if (this.#read(from, mac)?.until !== until) return false;
+      await rename(this.#file(from, mac), this.#file(to, mac));
+      return true;
+    });
+  }
+
+  /** Flushes the change, because an arming that came back after a power failure would erase the machine again. */
+  #locked<T>(change: () => Promise<T>): Promise<T> {
+    return withLock(join(this.#folder, 'armings.lock'), async () => {
+      const folders = ['armed', 'handed'].map(kind => join(this.#folder, kind));
+      for (const folder of folders) await mkdir(folder, { recursive: true, mode: 0o700 });
+      const result = await change();
+      for (const folder of folders) flush(folder);
+      return result;
+    });
   }
 
   #holds(arming: Arming): boolean {
-    return !hasEnded(arming) && this.#isPlanned(arming, WHAT);
+    return !hasEnded(arming) && this.#isPlanned(arming, sameInstallation);
   }
 
-  #isPlanned(arming: Arming, fields: readonly (keyof InstallMachine)[]): boolean {
-    return this.#planned?.().some(machine => fields.every(field => machine[field] === arming[field])) ?? true;
+  #isPlanned(arming: Arming, agrees: Agreement): boolean {
+    return this.#planned?.().some(machine => agrees(machine, arming)) ?? true;
   }
 
-  async #all(kind: 'armed' | 'handed'): Promise<Arming[]> {
+  async #all(kind: Kind): Promise<Arming[]> {
     const files = await readdir(join(this.#folder, kind)).catch(() => []);
     const macs = files
       .filter(file => file.endsWith('.json'))
       .map(file => file.slice(0, -5).replaceAll('-', ':'));
-    const all = await Promise.all(macs.map(mac => this.#read(kind, mac)));
-    return all.filter(arming => arming !== undefined);
+    return macs.flatMap(mac => this.#read(kind, mac) ?? []);
   }
 
-  #file(kind: 'armed' | 'handed', mac: string): string {
+  #file(kind: Kind, mac: string): string {
     return join(this.#folder, kind, `${mac.toLowerCase().replaceAll(':', '-')}.json`);
   }
 
-  async #read(kind: 'armed' | 'handed', mac: string): Promise<Arming | undefined> {
-    const text = await readFile(this.#file(kind, mac), 'utf8').catch(() => undefined);
-    return text === undefined ? undefined : (JSON.parse(text) as Arming);
+  #read(kind: Kind, mac: string): Arming | undefined {
+    return readJson(
+      this.#file(kind, mac),
+      armingSchema,
+      'delete the file; to install that machine, arm it again',
+    );
   }
 }
 

@@ -89,7 +89,7 @@ test('of many requests at the same moment one is answered', async t => {
 });
 
 test('who is not armed, not any more, or somewhere else gets nothing', async t => {
-  const { armings, curl } = await workstation(t);
+  const { armings, curl, options } = await workstation(t);
   const refused = async (pattern: RegExp) => {
     const { status, text } = await curl(N1.mac);
     assert.equal(status, 403);
@@ -99,6 +99,7 @@ test('who is not armed, not any more, or somewhere else gets nothing', async t =
   await refused(/^no machine with the card 52:54:00:77:00:11 is armed$/m);
   await armings.arm(N1, new Date(Date.now() - 1000));
   await refused(/^n1 was armed only until .*\. Arm it again: kfs install arm n1$/m);
+  options.planned = () => [{ ...N1, address: '10.77.0.11' }];
   await armings.arm({ ...N1, address: '10.77.0.11' }, soon());
   await refused(/^n1 must have the address 10\.77\.0\.11, not 127\.0\.0\.1\. Correct the static lease\.$/m);
   await armings.arm(N1, soon());
@@ -114,6 +115,8 @@ test('what was armed before the plan was corrected gets nothing, and no answer f
     { disk: '/dev/sdz' },
     { erase: !N1.erase },
     { name: 'n4' },
+    { address: '127.0.0.2' },
+    { own: { address: '127.0.0.2/8', router: '127.0.0.9', dns: [] } },
     { mac: '52:54:00:77:00:99' },
   ]) {
     const { mac } = await armings.arm({ ...N1, ...wrong }, soon(), true);
@@ -124,14 +127,21 @@ test('what was armed before the plan was corrected gets nothing, and no answer f
   }
 });
 
-test('a machine that gets its own address with its config may ask from any other', async t => {
-  const { armings, curl } = await workstation(t);
+test('a machine that gets its own address with its config may ask from any other, and gets the current settings', async t => {
+  const { armings, curl, options } = await workstation(t);
   const own = { address: '10.77.0.11/24', router: '10.77.0.1', dns: ['10.77.0.1'] };
   await armings.arm({ ...N1, address: '10.77.0.11', own }, soon());
+  options.planned = () => [
+    { ...N1, address: '10.77.0.11', time: ['10.77.0.3'], own: { ...own, router: '10.77.0.3' } },
+  ];
   const { status, text } = await curl(N1.mac);
   assert.equal(status, 200);
+  assert.match(text, /^time 10\.77\.0\.3$/m);
   const [, encoded] = /90-dhcp\.network\.d.*?base64,([\w+/=]+)/.exec(text)!;
-  assert.match(Buffer.from(encoded!, 'base64').toString(), /^Address=10\.77\.0\.11\/24$/m);
+  assert.match(
+    Buffer.from(encoded!, 'base64').toString(),
+    /^Gateway=10\.77\.0\.3$[\s\S]*^Address=10\.77\.0\.11\/24$/m,
+  );
 });
 
 test('to arm a machine again after its config was handed out is to allow one more request', async t => {
@@ -205,4 +215,13 @@ test('what is kept about armings is for its owner only', async t => {
   const { armings, at } = await workstation(t);
   await armings.arm(N1, soon());
   assert.equal(statSync(at('os', 'install', 'armed')).mode & 0o777, 0o700);
+});
+
+test("a request doesn't spend an arming that has replaced its own, and disarming covers a former card", async t => {
+  const { armings } = await workstation(t);
+  const former = await armings.arm(N1, new Date(Date.now() + 1000));
+  await armings.arm(N1, soon());
+  assert.equal(await armings.take(former), false);
+  await armings.disarm({ ...N1, mac: '52:54:00:77:00:99' });
+  assert.deepEqual(await armings.of(N1), {});
 });

@@ -16,7 +16,7 @@ import { listen } from '../../software/listen.ts';
 import { jobLines } from '../../software/os-image/job.ts';
 import { IMAGE_PATH } from '../../software/os-image/place.ts';
 import { type Arming, Armings, type InstallMachine } from './arming.ts';
-import { withOwnAddress } from './own-address.ts';
+import { type OwnAddress, withOwnAddress } from './own-address.ts';
 import { type Asked, Requests } from './requests.ts';
 
 export interface InstallServerOptions {
@@ -24,6 +24,8 @@ export interface InstallServerOptions {
   folder: string;
   /** The plan's machines, as they are now. */
   planned(): InstallMachine[];
+  /** The plan's network settings, for a machine that the router doesn't know. */
+  ownAddress?(machine: InstallMachine): OwnAddress;
   /** Folder of `<machine>.ign`. */
   configs: string;
   /** The mirror's folder, for digest and size of the image, and its URL, where the machine fetches it. */
@@ -130,17 +132,21 @@ const notHere = ({ name }: Arming, { path, message }: NodeJS.ErrnoException): st
   `the workstation can't read ${path ? basename(path) : message}. Create the image and the config of ${name} first.`;
 
 /** A word and its value a line, an empty line, the config: what a shell can take apart. */
-async function jobOf({ configs, mirror }: InstallServerOptions, arming: Arming): Promise<string> {
+async function jobOf(options: InstallServerOptions, arming: Arming): Promise<string> {
+  const { configs, mirror } = options;
+  // The router, the name servers, and the time servers may have changed since the machine was armed.
+  const planned = options.planned().find(({ name }) => name === arming.name) ?? arming;
+  const own = planned.own ?? (arming.own && (options.ownAddress?.(planned) ?? arming.own));
   const image = (file: string) => readFile(join(mirror.folder, IMAGE_PATH, file), 'utf8');
   const [sum, size] = await Promise.all([image('os.raw.zst.sha256'), image('os.raw.size')]);
   const made = await readFile(join(configs, `${arming.name}.ign`), 'utf8');
-  const config = arming.own ? withOwnAddress(made, arming.own) : made;
+  const config = own ? withOwnAddress(made, own) : made;
   const lines = [
     `image ${mirror.url}/${IMAGE_PATH}/os.raw.zst`,
     `sha256 ${sum.slice(0, 64)}`,
     `size ${size.trim()}`,
   ];
-  return `${jobLines(arming)}${lines.join('\n')}\n\n${config}`;
+  return `${jobLines({ ...arming, time: planned.time })}${lines.join('\n')}\n\n${config}`;
 }
 
 async function bodyOf(request: IncomingMessage, limit: number): Promise<string> {

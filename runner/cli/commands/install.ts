@@ -29,7 +29,13 @@ export function register(program: Command): void {
     return {
       json,
       configs: paths.os,
-      mirror: { folder: paths.mirror, url: mirrorUrl(plan) },
+      mirror: {
+        folder: paths.mirror,
+        // A server runs for long, and the plan may change meanwhile.
+        get url() {
+          return mirrorUrl(loadPlan(paths.plan));
+        },
+      },
       tls: {
         certificate: join(paths.pki, 'workstation', 'server.crt'),
         key: join(paths.pki, 'workstation', 'server.key'),
@@ -63,7 +69,14 @@ async function untilHandedOver(journal: string, signal: AbortSignal): Promise<st
 }
 
 /** The workstation's address in a lab exists in the lab's network only. */
-async function serveInLab({ paths }: Globals): Promise<string[]> {
-  const kfs = [join(CHECKOUT, 'kfs'), '--state', paths.root, '--plan', paths.plan];
+async function serveInLab({ paths, json }: Globals): Promise<string[]> {
+  const kfs = [
+    join(CHECKOUT, 'kfs'),
+    '--state',
+    paths.root,
+    '--plan',
+    paths.plan,
+    ...(json ? ['--json'] : []),
+  ];
   return insideLabArgv(await new Lab(paths.lab).insidePid(), [...kfs, 'install', 'serve']);
 }

@@ -83,8 +83,8 @@ async function join(mac: string, disks: FoundDisk[], options: DescriberOptions):
     tell(`a new machine (${mac}) can't join: ${chosen}`);
     return { status: 409, text: `this machine can't join: ${chosen}\n` };
   }
-  const machine = enrollment.enroll({ ...chosen, mac });
-  await welcomes.join(machine.mac);
+  const machine = await welcomes.join(mac, () => enrollment.enroll({ ...chosen, mac }));
+  if (!machine) return GO_ON;
   const { name, address } = machine;
   const data = chosen.data.join(' ') || 'none';
   tell(`a new machine (${mac}) is ${name} now, ${address}; system disk: ${chosen.disk}; data disks: ${data}`);

@@ -1,58 +1,77 @@
 /**
  * How many unknown machines may still join, until when, and which have: one file, `welcome.json`. Those that have joined
- * stay listed until they have received their config, so that one of them may start again meanwhile.
+ * stay listed until they are armed, also after the welcome has ended. Whoever changes the file holds its lock.
  */
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { z } from 'zod';
+import { readJson } from '../../../base/json-file.ts';
+import { withLock } from '../../../base/lock.ts';
 import { replaceJson } from '../folder.ts';
 
-export interface Welcome {
+const welcomeSchema = z.object({
   /** How many more. */
-  left: number;
-  /** ISO 8601: afterwards nobody is welcome any more. */
-  until: string;
-  /** Those that have joined and have no config yet: MAC address to the moment, ISO 8601. */
-  joining: Record<string, string>;
-}
+  left: z.number(),
+  /** Afterwards nobody is welcome any more. */
+  until: z.iso.datetime(),
+  /** Those that have joined and have no config yet: MAC address to the moment. */
+  joining: z.record(z.string(), z.iso.datetime()),
+});
+export type Welcome = z.infer<typeof welcomeSchema>;
 
 const NOBODY: Welcome = { left: 0, until: new Date(0).toISOString(), joining: {} };
 
+/** A machine that comes back later than this may have data on the disks that were empty. The reader has to arm it. */
+const GRACE_MS = 24 * 3_600_000;
+
 export class Welcomes {
-  readonly #folder: string;
+  readonly #file: string;
+  readonly #lock: string;
 
   constructor(folder: string) {
-    this.#folder = folder;
+    this.#file = join(folder, 'welcome.json');
+    this.#lock = join(folder, 'welcome.lock');
   }
 
-  async begin(count: number, until: Date): Promise<Welcome> {
-    const { joining } = await this.now();
-    return this.#write({ left: count, until: until.toISOString(), joining });
+  begin(count: number, until: Date): Promise<Welcome> {
+    return this.#change(({ joining }) => ({ left: count, until: until.toISOString(), joining }));
   }
 
-  /** Nobody, once the time is over. */
   async now(): Promise<Welcome> {
-    const text = await readFile(this.#file(), 'utf8').catch(() => undefined);
-    const welcome = text === undefined ? NOBODY : (JSON.parse(text) as Welcome);
-    return Date.parse(welcome.until) < Date.now() ? NOBODY : welcome;
+    const welcome =
+      readJson(this.#file, welcomeSchema, 'delete the file, and run kfs install welcome again') ?? NOBODY;
+    if (Date.now() <= Date.parse(welcome.until)) return welcome;
+    const recent = Object.entries(welcome.joining).filter(
+      ([, since]) => Date.now() < Date.parse(since) + GRACE_MS,
+    );
+    return { ...NOBODY, joining: Object.fromEntries(recent) };
   }
 
-  async join(mac: string): Promise<void> {
-    const { left, until, joining } = await this.now();
-    await this.#write({ left: left - 1, until, joining: { ...joining, [mac]: new Date().toISOString() } });
+  /** Takes a place for the machine and calls `enroll`, which adds it to the plan. Undefined if no place is left. */
+  join<T>(mac: string, enroll?: () => T | Promise<T>): Promise<T | undefined> {
+    return withLock(this.#lock, async () => {
+      const before = await this.now();
+      if (before.left <= 0) return undefined;
+      // The list comes first: after a crash, a machine that is only in the plan would never be armed.
+      const joining = { ...before.joining, [mac]: new Date().toISOString() };
+      replaceJson(this.#file, { ...before, left: before.left - 1, joining });
+      try {
+        return await enroll?.();
+      } catch (error) {
+        replaceJson(this.#file, before);
+        throw error;
+      }
+    });
   }
 
   async leave(mac: string): Promise<void> {
-    const { joining, ...welcome } = await this.now();
-    const { [mac]: _left, ...others } = joining;
-    await this.#write({ ...welcome, joining: others });
+    await this.#change(({ joining: { [mac]: _gone, ...joining }, ...welcome }) => ({ ...welcome, joining }));
   }
 
-  async #write(welcome: Welcome): Promise<Welcome> {
-    await replaceJson(this.#file(), welcome);
-    return welcome;
-  }
-
-  #file(): string {
-    return join(this.#folder, 'welcome.json');
+  #change(change: (welcome: Welcome) => Welcome): Promise<Welcome> {
+    return withLock(this.#lock, async () => {
+      const welcome = change(await this.now());
+      replaceJson(this.#file, welcome);
+      return welcome;
+    });
   }
 }

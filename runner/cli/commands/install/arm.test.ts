@@ -8,7 +8,7 @@ import type { InstallContext } from './context.ts';
 /** The words that would be run there. Nothing here knows a plan, so whatever worked here would fail. */
 async function commandInCluster(line: string): Promise<string[]> {
   const seen: string[][] = [];
-  const program = new Command().exitOverride();
+  const program = new Command().exitOverride().configureOutput({ writeErr: () => {} });
   register(
     program,
     () =>
@@ -29,4 +29,15 @@ test('they go there as they were typed, without what was left out', async () => 
   assert.deepEqual(await commandInCluster('welcome 2 --for 24h'), ['welcome', '2', '--for', '24h']);
   assert.deepEqual(await commandInCluster('disarm n4'), ['disarm', 'n4']);
   assert.deepEqual(await commandInCluster('status'), ['status']);
+});
+
+test('a wrong port or an empty value is refused before anything begins', async () => {
+  for (const line of [
+    'serve --port=abc',
+    'serve --port=-1',
+    'serve --boot-port=65536',
+    'serve --address=',
+    'boot --out=x --port=1.5',
+  ])
+    await assert.rejects(commandInCluster(line), { code: 'commander.invalidArgument' }, line);
 });

@@ -79,7 +79,13 @@ function registerArming(install: Command, context: Context): void {
     .description('no longer allow the machine to be installed')
     .action(async (name: string, _flags: object, command: Command) => {
       const where = context(command);
-      await whereThePlanIs(command, where, () => armings(where).disarm(machineOf(where, name)));
+      await whereThePlanIs(command, where, async () => {
+        const machine = machineOf(where, name);
+        await armings(where).disarm(machine);
+        // A machine that came during a welcome would arm itself.
+        await welcomes(where).leave(machine.mac);
+        print(where.json, { name, armed: false }, []);
+      });
     });
 }
 

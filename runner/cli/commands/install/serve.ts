@@ -1,6 +1,6 @@
 /** `kfs install serve` and `kfs install boot`. */
 import { join } from 'node:path';
-import type { Command } from 'commander';
+import { type Command, InvalidArgumentError } from 'commander';
 import { onInterrupt } from '../../../../base/interrupt.ts';
 import { imageFolder, madeImage } from '../../../../software/os-image/build.ts';
 import { ensureLoaders } from '../../../../software/os-image/loaders.ts';
@@ -11,68 +11,87 @@ import { type Starting, startFromNetwork } from '../../../install/pxe/serve.ts';
 import { describeRequest } from '../../../install/requests.ts';
 import { serveInstall } from '../../../install/server.ts';
 import { describer } from '../../../install/welcome/describer.ts';
+import { unusable } from '../../../pki/files.ts';
 import { handTerminal } from '../../terminal/foreground.ts';
 import { armings, type Context, type InstallContext, welcomes } from './context.ts';
 
-const DEFAULT_PORT = '8443';
-const DEFAULT_BOOT_PORT = '8081';
+const DEFAULT_PORT = 8443;
+const DEFAULT_BOOT_PORT = 8081;
 
 interface ServeFlags {
   address?: string;
-  port: string;
+  port: number;
   boot?: boolean;
-  bootPort: string;
+  bootPort: number;
   here?: boolean;
+}
+
+function port(text: string): number {
+  if (/^\d+$/.test(text) && Number(text) <= 65535) return Number(text);
+  throw new InvalidArgumentError('A port is a whole number from 0 to 65535.');
+}
+
+/** An empty address would mean every network of this computer, and an empty directory the current one. */
+function notEmpty(text: string): string {
+  if (text.trim() !== '') return text;
+  throw new InvalidArgumentError("It can't be empty.");
 }
 
 export function registerServing(install: Command, context: Context): void {
   install
     .command('serve')
     .description('serve the configs of armed machines over TLS until you press Ctrl-C')
-    .option('--address <address>', "address to listen on (default: the workstation's in the plan)")
-    .option('--port <port>', 'port to listen on', DEFAULT_PORT)
+    .option('--address <address>', "address to listen on (default: the workstation's in the plan)", notEmpty)
+    .option('--port <port>', 'port to listen on', port, DEFAULT_PORT)
     .option(
       '--boot',
       'also start armed machines from the network: answers beside your router, and only them (needs root for the ports)',
     )
-    .option('--boot-port <port>', 'port from which boot loaders fetch the installer', DEFAULT_BOOT_PORT)
+    .option('--boot-port <port>', 'port from which boot loaders fetch the installer', port, DEFAULT_BOOT_PORT)
     .option('--here', "listen on this computer's own network, even if the plan is for a lab")
     .action(async (flags: ServeFlags, command: Command) => {
       const where = context(command);
       const other = flags.here ? undefined : await where.commandInLab();
       if (!other) return serve(where, flags);
-      const boot = flags.boot ? ['--boot', '--boot-port', flags.bootPort] : [];
-      await handTerminal([...other, '--here', '--port', flags.port, ...boot]);
+      const boot = flags.boot ? ['--boot', '--boot-port', `${flags.bootPort}`] : [];
+      await handTerminal([...other, '--here', '--port', `${flags.port}`, ...boot]);
     });
   install
     .command('boot')
     .description('create the files for booting over the network: kernel, initial RAM disk, and arguments')
-    .requiredOption('--out <dir>', 'the directory to create, which contains no secrets')
-    .option('--port <port>', 'the port of kfs install serve', DEFAULT_PORT)
-    .action(async (flags: { out: string; port: string }, command: Command) => {
-      const { workstation, tls } = context(command);
+    .requiredOption('--out <dir>', 'the directory to create, which contains no secrets', notEmpty)
+    .option('--port <port>', 'the port of kfs install serve', port, DEFAULT_PORT)
+    .action(async (flags: { out: string; port: number }, command: Command) => {
+      const { workstation, tls, json } = context(command);
       const url = `https://${workstation}:${flags.port}`;
-      await makeBootFiles({ image: await madeImage(BOOT_PARTS), ca: tls.ca, url, out: flags.out });
+      await makeBootFiles({ image: await madeImage(BOOT_PARTS), ca: tls.ca, url, out: flags.out }).catch(
+        error => {
+          throw unusable(flags.out, error, 'write');
+        },
+      );
+      if (json) process.stdout.write(`${JSON.stringify({ out: flags.out, url })}\n`);
     });
 }
 
 async function serve(where: InstallContext, flags: ServeFlags): Promise<void> {
   const { configs, mirror, tls } = where;
-  const tell = (line: string) => void process.stdout.write(`${line}\n`);
+  const tell = (message: string, details?: object) =>
+    void process.stdout.write(`${where.json ? JSON.stringify({ message, ...details }) : message}\n`);
   const asked = new Promise(done => onInterrupt(done));
   const server = await serveInstall({
     folder: folderOf(where.configs),
     planned: where.enrollment.machines,
+    ownAddress: where.enrollment.ownAddress,
     configs,
     mirror,
     tls,
     address: flags.address ?? where.workstation,
-    port: Number(flags.port),
+    port: flags.port,
     describe: describer({
       ...{ armings: armings(where), welcomes: welcomes(where) },
       ...{ configs, enrollment: where.enrollment, tell },
     }),
-    onRequest: asked => tell(describeRequest(asked)),
+    onRequest: asked => tell(describeRequest(asked), { request: asked }),
   });
   const over = new AbortController();
   const replaced = where
@@ -81,7 +100,7 @@ async function serve(where: InstallContext, flags: ServeFlags): Promise<void> {
   let starting: Starting | undefined;
   try {
     if (flags.boot) starting = await startMachines(where, flags, server.url, tell);
-    tell(`waiting for armed machines at ${server.url}`);
+    tell(`waiting for armed machines at ${server.url}`, { url: server.url });
     await Promise.race([asked, replaced, ...(starting ? [starting.ended] : [])]);
   } finally {
     over.abort();
@@ -102,7 +121,7 @@ async function startMachines(
   if (!(await areMade(files))) await makeBootFiles({ ...files, image: await madeImage(BOOT_PARTS) });
   const address = flags.address ?? where.workstation;
   const starting = await startFromNetwork({
-    ...{ address, port: Number(flags.bootPort), subnet: where.subnet },
+    ...{ address, port: flags.bootPort, subnet: where.subnet },
     ...{ folder, args: installArguments(url), loaders: await ensureLoaders(where.report) },
     expected: () => expectedNow(where),
     nameOf: mac => where.enrollment.machines().find(machine => machine.mac === mac)?.name,
@@ -114,6 +133,10 @@ async function startMachines(
 
 async function expectedNow(where: InstallContext): Promise<Expected> {
   const { left, joining } = await welcomes(where).now();
-  const macs = [...(await armings(where).expected()), ...Object.keys(joining)];
-  return left > 0 ? { macs, known: where.enrollment.machines().map(({ mac }) => mac) } : { macs };
+  const armed = await armings(where).expected();
+  // This runs every second, so it reads the plan only when it has to.
+  if (left <= 0 && Object.keys(joining).length === 0) return { macs: armed };
+  const known = where.enrollment.machines().map(({ mac }) => mac);
+  const macs = [...armed, ...Object.keys(joining).filter(mac => known.includes(mac))];
+  return left > 0 ? { macs, known } : { macs };
 }

@@ -1,5 +1,4 @@
 /** Debian packages that a part of the project needs on this host: installed when that needs no asking, else named. */
-import { spawn } from 'node:child_process';
 import { accessSync, constants, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -93,16 +92,13 @@ async function privilege(): Promise<string[] | undefined> {
   return (await quiet(['sudo', '-n', 'true'])).status === 0 ? ['sudo', '-n'] : undefined;
 }
 
-function quiet(argv: string[]): Promise<{ status: number; tail: string }> {
-  return new Promise(resolve => {
-    const child = spawn(argv[0]!, argv.slice(1), { stdio: ['ignore', 'pipe', 'pipe'] });
-    let text = '';
-    const keep = (bytes: Buffer) => {
-      text = (text + bytes.toString()).slice(-1500);
-    };
-    child.stdout.on('data', keep);
-    child.stderr.on('data', keep);
-    child.on('error', error => resolve({ status: 127, tail: error.message }));
-    child.on('close', code => resolve({ status: code ?? 1, tail: text.trim() }));
-  });
+async function quiet([program, ...words]: string[]): Promise<{ status: number; tail: string }> {
+  // Quick commands import this file only to find programs.
+  const { execa } = await import('execa');
+  // If apt were ended together with this process, it would leave packages half installed.
+  const result = await execa(program!, words, { stdin: 'ignore', all: true, reject: false, cleanup: false });
+  return {
+    status: result.exitCode ?? 1,
+    tail: (result.all || result.originalMessage || '').slice(-1500).trim(),
+  };
 }

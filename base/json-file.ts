@@ -20,3 +20,14 @@ export function readJson<T>(file: string, schema: ZodType<T>, next: string): T |
   const { path, message } = error.issues[0]!;
   throw damaged(path.length > 0 ? `${path.join('.')}: ${message}` : message, error);
 }
+
+/** For a file that can be made again, such as one in a cache: a damaged one counts as missing. */
+export function readJsonIfIntact<T>(file: string, schema: ZodType<T>): T | undefined {
+  try {
+    return readJson(file, schema, 'check its owner and permissions');
+  } catch (error) {
+    // A file that can't be opened at the moment may well be intact.
+    if (((error as Error).cause as NodeJS.ErrnoException).syscall) throw error;
+    return undefined;
+  }
+}

@@ -1,8 +1,9 @@
 /** What runs the machines: our User-mode Linux kernel, or QEMU out of the builder. Made at first use. */
 
 import { existsSync } from 'node:fs';
-import { copyFile, rename } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { replaceFile } from '../base/replace-file.ts';
 import { ensureBuilder } from '../software/builder/builder.ts';
 import type { Report } from '../software/builder/cache.ts';
 import { kvmWorks } from './kvm.ts';
@@ -58,6 +59,5 @@ function emulatorIn(root: string, kvm: boolean): Emulator {
 /** The variable store of a UEFI machine, its own copy. Whole once it has its name. */
 export async function ensureFirmware(emulator: Emulator, firmware: Firmware, file: string): Promise<void> {
   if (existsSync(file)) return;
-  await copyFile(ovmfFile(emulator, 'VARS', firmware), `${file}.new`);
-  await rename(`${file}.new`, file);
+  replaceFile(file, await readFile(ovmfFile(emulator, 'VARS', firmware)));
 }

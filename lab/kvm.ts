@@ -2,20 +2,21 @@
  * Does KVM work here? The file says little: there are hosts whose /dev/kvm kills a stock kernel. So one is booted
  * until it looks for its first program; the answer is kept for this host and this boot of it.
  */
-import { spawn } from 'node:child_process';
 import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
-import { mkdir, mkdtemp, readdir, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execa } from 'execa';
+import { z } from 'zod';
+import { readJsonIfIntact } from '../base/json-file.ts';
+import { replaceFile } from '../base/replace-file.ts';
 import { APT_IN_TMP } from '../software/builder/apt.ts';
 import { ensureBuilder } from '../software/builder/builder.ts';
 import { cached, cacheFolder, digestOf, type Report } from '../software/builder/cache.ts';
 import type { Emulator } from './machine/qemu.ts';
 
-export interface KvmAnswer {
-  works: boolean;
-  why: string;
-}
+const answerSchema = z.object({ works: z.boolean(), why: z.string() });
+export type KvmAnswer = z.infer<typeof answerSchema>;
 
 const LIMIT_MS = 30_000;
 
@@ -28,13 +29,11 @@ export async function kvmWorks(
   if (closed) return { works: false, why: closed };
   const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
   const file = cacheFolder('kvm', digestOf(boot, emulator.argv.join(' ')));
-  if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8')) as KvmAnswer;
+  const known = readJsonIfIntact(file, answerSchema);
+  if (known) return known;
   report({ phase: 'kvm', done: 0, total: 1, text: 'trying KVM with a stock kernel' });
   const answer = judge(await tryBoot(emulator, await stockKernel(report, signal)));
-  await mkdir(cacheFolder('kvm'), { recursive: true });
-  const draft = `${file}.${process.pid}.new`;
-  await writeFile(draft, JSON.stringify(answer));
-  await rename(draft, file);
+  replaceFile(file, JSON.stringify(answer));
   return answer;
 }
 
@@ -60,7 +59,7 @@ export function judge(output: string): KvmAnswer {
   return { works: false, why: `a stock kernel doesn't boot with KVM: ${told ?? 'no answer in time'}` };
 }
 
-function tryBoot(emulator: Emulator, kernel: string): Promise<string> {
+async function tryBoot(emulator: Emulator, kernel: string): Promise<string> {
   const options = [
     '-accel',
     'kvm',
@@ -76,24 +75,21 @@ function tryBoot(emulator: Emulator, kernel: string): Promise<string> {
   ];
   const boot = ['-no-reboot', '-kernel', kernel, '-append', 'console=ttyS0 panic=-1'];
   const [program, ...before] = emulator.argv;
-  return new Promise(resolve => {
-    const child = spawn(program!, [...before, ...options, ...boot], {
-      env: { ...process.env, ...emulator.env },
-    });
-    const timer = setTimeout(() => child.kill('SIGKILL'), LIMIT_MS);
-    let output = '';
-    const keep = (bytes: Buffer) => {
-      output += bytes.toString('latin1');
-      if (/KVM internal error/.test(output)) child.kill('SIGKILL');
-    };
-    child.stdout.on('data', keep);
-    child.stderr.on('data', keep);
-    child.on('error', error => resolve(error.message));
-    child.on('close', () => {
-      clearTimeout(timer);
-      resolve(output);
-    });
+  const child = execa(program!, [...before, ...options, ...boot], {
+    env: emulator.env,
+    all: true,
+    buffer: false,
+    reject: false,
+    timeout: LIMIT_MS,
+    killSignal: 'SIGKILL',
   });
+  let output = '';
+  child.all.on('data', (bytes: Buffer) => {
+    output += bytes.toString('latin1');
+    if (/KVM internal error/.test(output)) child.kill();
+  });
+  await child;
+  return output;
 }
 
 /** Debian's kernel for virtual machines, unpacked from its package. */

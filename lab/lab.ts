@@ -1,11 +1,12 @@
 /** The lab: up, down, power, status, save and restore. What the command line and the runner use. */
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, rm } from 'node:fs/promises';
+import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import { KfsError } from '../base/errors.ts';
+import { replaceFile } from '../base/replace-file.ts';
 import { type Lock, type Report, shareLock, takeLock } from '../software/builder/cache.ts';
-import { replaceFile } from '../software/place.ts';
 import { heldStill } from './checkpoints/running.ts';
 import { type About, CheckpointStore, type StateParts } from './checkpoints/states.ts';
 import { blank, ensureDisks, needLabSpace, refuseOtherSizes } from './disks.ts';
@@ -20,6 +21,7 @@ import { type LabPaths, labPaths, machinePaths } from './paths.ts';
 import { requireHost } from './probe.ts';
 import { forgetRestore, restore, restoreCheckpoint } from './restore.ts';
 import { removeSaveDrafts, save } from './saves.ts';
+import { readSpec, type Spec } from './schemas.ts';
 import {
   backendOf,
   checkPlan,
@@ -44,12 +46,6 @@ export interface UpOptions {
   closed?: boolean;
   report?: Report;
   signal?: AbortSignal;
-}
-
-/** What is remembered in `lab.json`. */
-interface Spec {
-  plan: LabPlan;
-  settings: LabSettings;
 }
 
 /** Emptying a machine's disks takes no longer; a save does. */
@@ -92,7 +88,7 @@ export class Lab {
         if (updated) return updated;
         this.refuseWhileOn(running, 'the plan or the settings changed');
       }
-      if (closed) await replaceFile(this.paths.closed, '');
+      if (closed) replaceFile(this.paths.closed, '');
       else await rm(this.paths.closed, { force: true });
       await ensurePrograms(report);
       await requireHost();
@@ -101,8 +97,8 @@ export class Lab {
       await this.makeMachines(spec, engine);
       report({ phase: 'network', done: 0, total: 1, text: 'starting the network' });
       await startKeeper(this.paths, { ...spec, uplink: closed ? CLOSED : chooseUplink(), ...engine });
-      await writeSsh(this.paths, plan.machines);
-      await this.remember(spec);
+      writeSsh(this.paths, plan.machines);
+      this.remember(spec);
       report({ phase: 'network', done: 1, total: 1, text: 'the network is there' });
       return (await ask(this.paths.socket, { type: 'status' }))!;
     } finally {
@@ -128,12 +124,12 @@ export class Lab {
     const hasPc = pcsAmong(before.plan.machines, before.settings.backend).length > 0;
     const fixed = ({ plan, settings }: Spec) => {
       const network = { ...plan.network, withoutLeases: undefined };
-      return JSON.stringify({
+      return {
         settings: hasPc ? settings : { ...settings, firmware: undefined },
         plan: { network, machines: plan.machines.slice(0, count) },
-      });
+      };
     };
-    return fixed(before) === fixed(spec) ? spec.plan.machines.slice(count) : undefined;
+    return sameJson(fixed(before), fixed(spec)) ? spec.plan.machines.slice(count) : undefined;
   }
 
   /** The machines that are there go on meanwhile. */
@@ -148,8 +144,8 @@ export class Lab {
     const { withoutLeases } = spec.plan.network;
     const pc = { emulator: engine.emulator, firmware: spec.settings.firmware };
     const status = await ask(this.paths.socket, { type: 'add', machines: joining, withoutLeases, pc });
-    await writeSsh(this.paths, spec.plan.machines);
-    await this.remember(spec);
+    writeSsh(this.paths, spec.plan.machines);
+    this.remember(spec);
     return status!;
   }
 
@@ -362,19 +358,18 @@ export class Lab {
   }
 
   async spec(): Promise<Spec> {
-    const text = await readFile(this.paths.spec, 'utf8').catch(() => undefined);
-    if (!text)
-      throw new KfsError('lab-failed', 'this state directory has no lab yet', { next: 'kfs lab up' });
-    return JSON.parse(text) as Spec;
+    const spec = readSpec(this.paths);
+    if (spec) return spec;
+    throw new KfsError('lab-failed', 'this state directory has no lab yet', { next: 'kfs lab up' });
   }
 
   private async sameAs(spec: Spec): Promise<boolean> {
-    const text = ({ plan, settings }: Spec) => JSON.stringify([plan.network, plan.machines, settings]);
-    return text(await this.spec()) === text(spec);
+    const parts = ({ plan, settings }: Spec) => [plan.network, plan.machines, settings];
+    return sameJson(parts(await this.spec()), parts(spec));
   }
 
-  private remember(spec: Spec): Promise<void> {
-    return replaceFile(this.paths.spec, JSON.stringify(spec));
+  private remember(spec: Spec): void {
+    replaceFile(this.paths.spec, JSON.stringify(spec));
   }
 
   private async makeMachines({ plan, settings }: Spec, engine: Engine): Promise<void> {
@@ -389,6 +384,10 @@ export class Lab {
     }
   }
 }
+
+/** Neither the order of fields nor undefined ones make a difference. */
+const sameJson = (one: object, other: object): boolean =>
+  isDeepStrictEqual(JSON.parse(JSON.stringify(one)), JSON.parse(JSON.stringify(other)));
 
 /** The plan, with the machines of another one that it doesn't name at its end. */
 function withOthers(plan: LabPlan, other: LabPlan): LabPlan {

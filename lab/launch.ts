@@ -1,11 +1,12 @@
 /** Starts and ends the keeper: the process behind a lab that is up. */
-import { spawn } from 'node:child_process';
-import { existsSync, openSync } from 'node:fs';
+import { closeSync, existsSync, openSync } from 'node:fs';
 import { chmod, lstat, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { execa } from 'execa';
 import { KfsError } from '../base/errors.ts';
 import { findProgram } from '../base/host-packages.ts';
+import { replaceFile } from '../base/replace-file.ts';
 import { startTime } from '../software/builder/cache.ts';
 import { ask, type Launch } from './keeper/protocol.ts';
 import { firewallRules } from './network/firewall.ts';
@@ -38,24 +39,27 @@ export async function startKeeper(paths: LabPaths, launch: Launch): Promise<void
   await writeFile(join(paths.run, 'launch.json'), JSON.stringify(launch), { mode: 0o600 });
   const log = join(paths.logs, 'keeper.log');
   await rm(log, { force: true });
-  const out = openSync(log, 'a');
+  // The keeper outlives this process, so it needs the file itself. execa's types know only descriptors up to 9.
+  const out = openSync(log, 'a') as 3;
   const guard = join(import.meta.dirname, 'keeper', 'guard.sh');
   const keeper = [process.execPath, join(import.meta.dirname, 'keeper', 'keeper.ts'), paths.root, paths.run];
-  const child = spawn(
+  const child = execa(
     'bash',
     [guard, paths.run, uplinkLog(paths), ...uplinkArgv(launch.uplink, '@PID@'), '--', ...keeper],
     {
       cwd: paths.root,
       stdio: ['ignore', out, out],
       detached: true,
+      reject: false,
     },
   );
-  child.unref();
-  await writeFile(paths.guardPid, `${child.pid} ${await startTime(child.pid ?? 0)}\n`);
+  closeSync(out);
+  child.nodeChildProcess.unref();
   let ended = false;
-  child.on('exit', () => {
+  void child.then(() => {
     ended = true;
   });
+  await writeFile(paths.guardPid, `${child.pid} ${await startTime(child.pid ?? 0)}\n`);
   const limit = Date.now() + START_LIMIT_MS;
   while (!existsSync(paths.socket)) {
     if (ended || Date.now() > limit) {
@@ -69,7 +73,6 @@ export async function startKeeper(paths: LabPaths, launch: Launch): Promise<void
 
 /** Loads the rules from outside, so that they also take effect in a lab whose keeper is of an older version. */
 export async function reloadFirewall(keeper: string, plan: LabPlan): Promise<void> {
-  const { execa } = await import('execa');
   const [program, ...words] = insideLabArgv(keeper, [findProgram('nft') ?? 'nft', '-f', '-']);
   const { failed, stderr } = await execa(program!, words, { input: firewallRules(plan), reject: false });
   if (!failed) return;
@@ -81,7 +84,7 @@ export async function reloadFirewall(keeper: string, plan: LabPlan): Promise<voi
 /** Adds the start time to the process number, so that a reused number is not taken for the keeper. */
 async function recordIdentity(paths: LabPaths): Promise<void> {
   const pid = (await readFile(paths.keeperPid, 'utf8')).trim();
-  await writeFile(paths.keeperPid, `${pid} ${await startTime(Number(pid))}\n`);
+  replaceFile(paths.keeperPid, `${pid} ${await startTime(Number(pid))}\n`);
 }
 
 /** Ends everything of the lab and waits until it is gone, the guard last; what does not go by itself is killed. */

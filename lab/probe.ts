@@ -1,6 +1,6 @@
 /** What this host allows, with the reason where it does not, and what to do about it. */
-import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, statfsSync } from 'node:fs';
+import { execaSync } from 'execa';
 import { KfsError } from '../base/errors.ts';
 import { findProgram, installLine, missingPackages } from '../base/host-packages.ts';
 import { namespacesDenied } from '../software/builder/namespaces.ts';
@@ -75,13 +75,13 @@ function nat(): Finding {
   if (!nft) return { ...base, ok: false, why: "nft isn't installed" };
   const rules =
     'add table ip t; add chain ip t c { type nat hook postrouting priority 100; }; add rule ip t c masquerade';
-  const tried = spawnSync('unshare', ['--user', '--map-root-user', '--net', nft, rules], {
-    encoding: 'utf8',
+  const tried = execaSync('unshare', ['--user', '--map-root-user', '--net', nft, rules], {
+    reject: false,
   });
-  const ok = tried.status === 0;
+  const ok = !tried.failed;
   const why = ok
     ? 'nftables can translate addresses'
-    : `machines can't reach other networks: ${tried.stderr.trim().split('\n')[0]}`;
+    : `machines can't reach other networks: ${(tried.stderr || String(tried.originalMessage)).trim().split('\n')[0]}`;
   return { ...base, ok, why };
 }
 

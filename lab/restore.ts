@@ -4,22 +4,25 @@
  * disks of then with a journal of now.
  */
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, rename, rm } from 'node:fs/promises';
+import { mkdir, rename, rm } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import { z } from 'zod';
 import { KfsError } from '../base/errors.ts';
-import { replaceFile } from '../software/place.ts';
+import { readJson } from '../base/json-file.ts';
+import { replaceFile } from '../base/replace-file.ts';
 import type { CheckpointStore } from './checkpoints/states.ts';
 import { copySparse, diskUse, needLabSpace } from './disks.ts';
 import type { LabPaths } from './paths.ts';
-import { checkName, listSaves, type Manifest } from './saves.ts';
+import { checkName, listSaves, type Manifest, manifestSchema } from './saves.ts';
 
 /** What is left to do of a restore: names in the folder of drafts, and absolute paths. */
-interface Moves {
+const movesSchema = z.object({
   /** Of the saved state. */
-  name: string;
-  moves: { draft: string; to: string }[];
-  remove: string[];
-}
+  name: z.string(),
+  moves: z.array(z.object({ draft: z.string(), to: z.string() })),
+  remove: z.array(z.string()),
+});
+type Moves = z.infer<typeof movesSchema>;
 
 const listOf = (paths: LabPaths): string => join(paths.restoring, 'moves.json');
 
@@ -99,7 +102,7 @@ async function replaceAll(
     await mkdir(paths.restoring, { recursive: true });
     const moves = await copy();
     // The list comes last: once it is there, all copies are whole.
-    await replaceFile(listOf(paths), JSON.stringify({ name, moves, remove } satisfies Moves));
+    replaceFile(listOf(paths), JSON.stringify({ name, moves, remove } satisfies Moves));
   } catch (error) {
     await rm(paths.restoring, { recursive: true, force: true });
     throw error;
@@ -109,20 +112,22 @@ async function replaceAll(
 
 async function manifestOf(paths: LabPaths, name: string): Promise<Manifest> {
   checkName(name);
-  const text = await readFile(join(paths.saves, name, 'save.json'), 'utf8').catch(() => undefined);
-  if (text) return JSON.parse(text) as Manifest;
+  const manifest = readJson(
+    join(paths.saves, name, 'save.json'),
+    manifestSchema,
+    'choose another one: kfs lab saves',
+  );
+  if (manifest) return manifest;
   const known = (await listSaves(paths)).join(', ') || 'none';
   throw new KfsError('lab-failed', `the lab has no saved state ${name}`, { next: `saved states: ${known}` });
 }
 
-async function pending(paths: LabPaths): Promise<Moves | undefined> {
-  const text = await readFile(listOf(paths), 'utf8').catch(() => undefined);
-  return text ? (JSON.parse(text) as Moves) : undefined;
-}
+const pending = (paths: LabPaths): Moves | undefined =>
+  readJson(listOf(paths), movesSchema, `remove ${paths.restoring}, and restore the lab again`);
 
 /** Removes what a killed restore has prepared. Throws when it was killed later: the state is half of then. */
 export async function forgetRestore(paths: LabPaths): Promise<void> {
-  const half = await pending(paths);
+  const half = pending(paths);
   if (half) {
     throw new KfsError(
       'lab-failed',
@@ -137,7 +142,7 @@ export async function forgetRestore(paths: LabPaths): Promise<void> {
 
 /** Of a restore that was killed: what was prepared to the end is put in place, anything less is removed. */
 async function finishRestore(paths: LabPaths): Promise<void> {
-  const { moves, remove } = (await pending(paths)) ?? { moves: [], remove: [] };
+  const { moves, remove } = pending(paths) ?? { moves: [], remove: [] };
   for (const path of remove) await rm(path, { recursive: true, force: true });
   for (const { draft, to } of moves) await put(join(paths.restoring, draft), to);
   await rm(listOf(paths), { force: true });

@@ -3,20 +3,23 @@
  * Only a lab whose machines are off is saved or restored, so that the disks are whole.
  */
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { basename, join, relative, resolve } from 'node:path';
+import { z } from 'zod';
 import { KfsError } from '../base/errors.ts';
+import { replaceFile } from '../base/replace-file.ts';
 import { copySparse, diskUse, needLabSpace } from './disks.ts';
 import type { LabPaths } from './paths.ts';
 
-export interface Manifest {
+export const manifestSchema = z.object({
   /** ISO 8601. */
-  saved: string;
+  saved: z.string(),
   /** Folders and files that were named, absolute, or of a whole state from the lab's folder; the n-th is `with/n`. */
-  folders: string[];
+  folders: z.array(z.string()),
   /** They were all that there was of the state around the lab. */
-  whole?: boolean;
-}
+  whole: z.boolean().optional(),
+});
+export type Manifest = z.infer<typeof manifestSchema>;
 
 /** Copies what is there to `<saves>/<name>`; an older save of that name is replaced when the new one is whole. */
 export async function save(
@@ -47,7 +50,7 @@ export async function save(
     folders: names,
     ...(whole ? { whole } : {}),
   };
-  await writeFile(join(draft, 'save.json'), `${JSON.stringify(manifest, null, 2)}\n`);
+  replaceFile(join(draft, 'save.json'), `${JSON.stringify(manifest, null, 2)}\n`);
   await rm(target, { recursive: true, force: true });
   await rename(draft, target);
 }

@@ -108,31 +108,42 @@ export async function readPlan(file: string): Promise<LabPlan> {
       next: 'kfs plan init',
     });
   }
-  return fromRaw(plan);
+  const { data, error } = rawSchema.safeParse(plan);
+  if (data) return fromRaw(data);
+  throw new KfsError('plan-invalid', `${file} has no usable value for ${error.issues[0]!.path.join('.')}`, {
+    next: 'see the line with the problem: kfs plan check',
+  });
 }
 
-interface Raw {
-  domain?: string;
-  pods?: string;
-  services?: string;
-  network?: { subnet?: string; router?: string; workstation?: string; devices?: string };
-  api?: { name?: string; address?: string };
-  mirror?: { port?: number };
-  machines?: { name: string; mac: string; address: string; disk?: string; data?: string[] }[];
-}
+/** YAML reads a name or a MAC address that has only digits as a number. */
+const word = z.union([z.string(), z.number().transform(String)]);
+const maybe = word.nullish().transform(value => value ?? undefined);
+
+const rawSchema = z.object({
+  domain: maybe,
+  pods: maybe,
+  services: maybe,
+  network: z.object({ subnet: word, router: maybe, workstation: maybe, devices: maybe }),
+  api: z.object({ name: maybe, address: maybe }).nullish(),
+  mirror: z.object({ port: z.coerce.number().nullish() }).nullish(),
+  machines: z.array(
+    z.object({ name: word, mac: word, address: word, disk: maybe, data: z.array(word).nullish() }),
+  ),
+});
+type Raw = z.infer<typeof rawSchema>;
 
 function fromRaw(plan: Raw): LabPlan {
   const domain = plan.domain ?? 'kfs.home.arpa';
-  const { subnet = '', router = '', workstation = '' } = plan.network ?? {};
+  const { subnet, router = '', workstation = '' } = plan.network;
   const api = plan.api?.address ? { [plan.api.name ?? `api.${domain}`]: plan.api.address } : {};
   return {
     network: {
       ...{ domain, subnet, router, workstation, mirrorPort: plan.mirror?.port ?? 8080, hosts: api },
       ...(plan.network?.devices && { withoutLeases: true }),
     },
-    machines: (plan.machines ?? []).map(machine => ({
+    machines: plan.machines.map(machine => ({
       name: machine.name,
-      mac: normalMac(String(machine.mac)),
+      mac: normalMac(machine.mac),
       address: machine.address,
       disk: machine.disk ?? '',
       data: machine.data ?? [],

@@ -1,6 +1,5 @@
-/** The way into the lab for ssh: a configuration that goes through the lab's namespace, and never over the host's network. */
-import { mkdir, writeFile } from 'node:fs/promises';
 import { findProgram } from '../base/host-packages.ts';
+import { replaceFile } from '../base/replace-file.ts';
 import type { LabPaths } from './paths.ts';
 import type { LabMachine } from './spec.ts';
 
@@ -41,8 +40,7 @@ export function sshConfig(paths: LabPaths, machines: LabMachine[]): string {
   return `# Written by \`kfs lab up\`, so that ssh reaches the lab's machines.\n${blocks.join('')}`;
 }
 
-export async function writeSsh(paths: LabPaths, machines: LabMachine[]): Promise<void> {
-  await mkdir(paths.root, { recursive: true });
-  await writeFile(paths.connect, connectScript(paths), { mode: 0o755 });
-  await writeFile(paths.sshConfig, sshConfig(paths, machines), { mode: 0o600 });
+export function writeSsh(paths: LabPaths, machines: LabMachine[]): void {
+  replaceFile(paths.connect, connectScript(paths), 0o755);
+  replaceFile(paths.sshConfig, sshConfig(paths, machines), 0o600);
 }

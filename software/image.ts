@@ -2,13 +2,16 @@
  * Container images from static files with crane: no daemon, the same digest each time. crane edits images in a
  * registry, so the registry that we build ourselves runs on the loopback while an image is made.
  */
-import { spawn } from 'node:child_process';
-import { chmod, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { execa } from 'execa';
+import { z } from 'zod';
 import { KfsError } from '../base/errors.ts';
+import { readJson } from '../base/json-file.ts';
+import { replaceFile } from '../base/replace-file.ts';
 import { run } from './builder/process.ts';
 import type { Image } from './image-list.ts';
 import { filesBelow } from './place.ts';
@@ -30,9 +33,13 @@ export async function withRegistry<T>(tools: ImageTools, use: (address: string) 
     config,
     `version: 0.1\nlog: { level: error }\nstorage: { filesystem: { rootdirectory: ${storage} } }\nhttp: { addr: "${address}" }\n`,
   );
-  const child = spawn(tools.registry, ['serve', config], { stdio: 'ignore', env: {} });
+  const child = execa(tools.registry, ['serve', config], {
+    stdio: 'ignore',
+    extendEnv: false,
+    reject: false,
+  });
   try {
-    await answering(address, child);
+    await answering(address, child.nodeChildProcess);
     return await use(address);
   } finally {
     child.kill('SIGTERM');
@@ -82,9 +89,15 @@ export async function makeImage(
 /** Gives the one image of a layout its tag, so that those who import the layout need not ask which it is. */
 async function nameInLayout(layout: string, tag: string): Promise<void> {
   const file = join(layout, 'index.json');
-  const index = JSON.parse(await readFile(file, 'utf8')) as { manifests: Record<string, unknown>[] };
-  for (const manifest of index.manifests) manifest.annotations = { 'org.opencontainers.image.ref.name': tag };
-  await writeFile(file, `${JSON.stringify(index)}\n`);
+  // The file's digest is pinned. A record keeps the order of the fields, which z.object would change.
+  const fields = z.record(z.string(), z.unknown());
+  const index = readJson(file, fields, 'kfs software verify crane');
+  const annotations = { 'org.opencontainers.image.ref.name': tag };
+  const manifests = z
+    .array(fields)
+    .parse(index?.manifests)
+    .map(manifest => ({ ...manifest, annotations }));
+  replaceFile(file, `${JSON.stringify({ ...index, manifests })}\n`);
 }
 
 /** A tar with nothing of this host in it: sorted, owned by root, dated 1970. */
@@ -115,7 +128,7 @@ async function makeLayer(
   return layer;
 }
 
-async function answering(address: string, child: ReturnType<typeof spawn>): Promise<void> {
+async function answering(address: string, child: { exitCode: number | null }): Promise<void> {
   for (let tries = 0; tries < 100; tries++) {
     if (child.exitCode !== null) break;
     const answer = await fetch(`http://${address}/v2/`).catch(() => null);

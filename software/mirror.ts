@@ -11,6 +11,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { replaceFile } from '../base/replace-file.ts';
 import type { Built } from './build-all.ts';
 import { type Report, takeLock } from './builder/cache.ts';
 import type { Component } from './component.ts';
@@ -18,7 +19,7 @@ import { type Image, imagePath } from './image-list.ts';
 import { type Layout, makeLayouts } from './images.ts';
 import { assertMirror, listMirror, mirrorSums } from './mirror-contents.ts';
 import { type Filled, mirrorPath } from './pinned.ts';
-import { filesBelow, place, replaceFile } from './place.ts';
+import { filesBelow, place } from './place.ts';
 import { formatSums, readSums, type Sums, sha256, sumsOf } from './sums.ts';
 
 export interface WaitOptions {
@@ -55,14 +56,14 @@ export const fillFolder = (
 ): Promise<void> =>
   locked(mirror, options, async () => {
     await placeListed(mirror, path, from.folder, from.sums);
-    await writeList(mirror, await sumsBelow(mirror, await knownSums(mirror)));
+    writeList(mirror, await sumsBelow(mirror, await knownSums(mirror)));
   });
 
 /** Hard links where the file system can. The list of digests comes last: what it names is there. */
 async function placeListed(mirror: string, path: string, folder: string, sums: Sums, beside: string[] = []) {
   const target = join(mirror, path);
   for (const file of [...Object.keys(sums), ...beside]) await place(join(folder, file), join(target, file));
-  await replaceFile(join(target, 'SHA256SUMS'), formatSums(sums));
+  replaceFile(join(target, 'SHA256SUMS'), formatSums(sums));
 }
 
 /**
@@ -85,7 +86,7 @@ export const indexMirror = (mirror: string, options: FillOptions): Promise<Fille
     for (const { path, files } of await listMirror(mirror)) {
       const folder = join(mirror, path);
       if (files.length === 0) continue;
-      await replaceFile(join(folder, 'SHA256SUMS'), formatSums(await sumsOf(folder, files)));
+      replaceFile(join(folder, 'SHA256SUMS'), formatSums(await sumsOf(folder, files)));
     }
     return finish(mirror, {}, options);
   });
@@ -102,12 +103,12 @@ async function finish(mirror: string, known: Sums, options: FillOptions): Promis
     images.push({ index, from: [tools.crane, ...Object.values(layout.image.sources)] });
   }
   const sums = await sumsBelow(mirror, programs);
-  await writeList(mirror, sums);
+  writeList(mirror, sums);
   options.report?.({ phase: 'mirror', done: 1, total: 1, text: `${Object.keys(sums).length} files` });
   return { sums, images };
 }
 
-const writeList = (mirror: string, sums: Sums): Promise<void> =>
+const writeList = (mirror: string, sums: Sums): void =>
   replaceFile(join(mirror, 'SHA256SUMS'), formatSums(sums));
 
 async function placeLayout(mirror: string, { image, folder }: Layout): Promise<void> {

@@ -1,10 +1,6 @@
-/**
- * The digests that this project pins, by path in the mirror: in `software/SHA256SUMS` what every mirror has, in
- * `software/optional.SHA256SUMS` what is made only when it is asked for.
- */
-import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { KfsError } from '../base/errors.ts';
+import { replaceFile } from '../base/replace-file.ts';
 import type { Component } from './component.ts';
 import { ARCH } from './inputs.ts';
 import { formatSums, readSums, type Sums } from './sums.ts';
@@ -78,5 +74,5 @@ export async function pin(made: Sums, current: string[], file = FILE): Promise<v
   const kept = Object.entries(await readSums(file)).filter(([path]) =>
     current.some(folder => path.startsWith(folder)),
   );
-  await writeFile(file, formatSums({ ...Object.fromEntries(kept), ...made }));
+  replaceFile(file, formatSums({ ...Object.fromEntries(kept), ...made }));
 }

@@ -1,10 +1,6 @@
-/**
- * Links to a place in a chapter go on working when its text moves: to another page of the chapter, or below a heading
- * with other words. The table is made of the pages as they are; `content/released.json` has the headings of published
- * editions, each with the step next to it, because steps keep their names; where none is near, with today's heading.
- */
-import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { z } from 'zod';
+import { readJson } from '../../base/json-file.ts';
 import type { Book } from '../../runner/book/compile.ts';
 import { Slugger } from '../../runner/book/slug.ts';
 
@@ -16,7 +12,8 @@ export type Released = Record<string, Record<string, string>>;
 
 export function readReleased(folder: string): Released {
   const file = join(folder, 'content', 'released.json');
-  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Released) : {};
+  const schema = z.record(z.string(), z.record(z.string(), z.string()));
+  return readJson(file, schema, 'correct it, or restore it from Git') ?? {};
 }
 
 export function movedAnchors(

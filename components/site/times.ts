@@ -1,6 +1,5 @@
-/** "Times and sizes": what the recorded run took, by chapter and by step, in seconds and in builds of etcd. */
-import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readJson } from '../../base/json-file.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
 import { type RunRecord, recordSchema } from '../../runner/publish/record-file.ts';
 import { placeOf, type StepPlace } from './written-files.ts';
@@ -69,8 +68,8 @@ export function timesOf(
 /** The record of the book in this folder; undefined when it has none. */
 export function readTimes(book: string, manifest: Manifest): Times | undefined {
   const file = join(book, 'content', 'record.json');
-  if (!existsSync(file)) return undefined;
-  return timesOf(manifest, recordSchema.parse(JSON.parse(readFileSync(file, 'utf8'))));
+  const record = readJson(file, recordSchema, 'make it again: kfs record accept');
+  return record && timesOf(manifest, record);
 }
 
 /** `2.1`, `0.04`: how many builds of etcd; two digits that say something. */

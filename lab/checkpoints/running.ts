@@ -1,9 +1,8 @@
-/** What keeping a lab asks of one that is up. */
-import { readFile } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
-import { ask, type Launch } from '../keeper/protocol.ts';
+import { basename, dirname } from 'node:path';
+import { ask } from '../keeper/protocol.ts';
 import { keeperPid } from '../launch.ts';
 import type { LabPaths } from '../paths.ts';
+import { readLaunch } from '../schemas.ts';
 
 /** A machine that stood still for longer is dead for whoever waits for its answer. */
 const STILL_LIMIT_MS = 60_000;
@@ -22,8 +21,7 @@ export async function heldStill(paths: LabPaths, work: () => Promise<void>): Pro
 /** What the machines run on, and how large they are: the same words for the same machines. Empty while the lab is down. */
 export async function madeOf(paths: LabPaths): Promise<string> {
   if (!(await keeperPid(paths))) return '';
-  const launch = await readFile(join(paths.run, 'launch.json'), 'utf8');
-  const { settings, kernel, emulator } = JSON.parse(launch) as Launch;
+  const { settings, kernel, emulator } = readLaunch(paths);
   const { image, mirror, ...sizes } = settings;
   return JSON.stringify([sizes, image ?? '', kernel && basename(dirname(kernel.linux)), emulator?.argv]);
 }

@@ -3,12 +3,11 @@
  * It is started by `guard.sh` inside the namespaces; when it ends, for whatever reason, the kernel ends
  * everything in them. It takes orders on a socket.
  */
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import {
+  closeSync,
   existsSync,
   mkdirSync,
   openSync,
-  readFileSync,
   readlinkSync,
   renameSync,
   rmSync,
@@ -17,6 +16,7 @@ import {
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { execa, execaSync, type Subprocess } from 'execa';
 import { KfsError } from '../../base/errors.ts';
 import { findProgram } from '../../base/host-packages.ts';
 import { serveMirror } from '../../software/serve.ts';
@@ -26,22 +26,23 @@ import { bridgeBatch, dnsmasqConfig, tapBatch } from '../network/router.ts';
 import { serveTime } from '../network/time.ts';
 import { wayOut } from '../network/uplink.ts';
 import { labPaths } from '../paths.ts';
+import { readLaunch } from '../schemas.ts';
 import type { LabMachine } from '../spec.ts';
 import { RunningMachine } from './machine.ts';
-import type { Answer, LabStatus, Launch, Request } from './protocol.ts';
+import type { Answer, LabStatus, Request } from './protocol.ts';
 import { refusal, requestServer } from './server.ts';
 
 const paths = labPaths(process.argv[2]!, process.argv[3]!);
-const launch = JSON.parse(readFileSync(join(paths.run, 'launch.json'), 'utf8')) as Launch;
+const launch = readLaunch(paths);
 const { plan, settings } = launch;
 /** /proc belongs to the host, so this is the number by which the host knows us. */
 const ownNumber = Number(readlinkSync('/proc/self'));
 
 function command(argv: string[], input?: string): void {
   const program = findProgram(argv[0]!) ?? argv[0]!;
-  const done = spawnSync(program, argv.slice(1), { input: input ?? '', encoding: 'utf8' });
-  if (done.status === 0) return;
-  const said = (done.stderr || done.error?.message || '').trim();
+  const done = execaSync(program, argv.slice(1), { input: input ?? '', reject: false });
+  if (!done.failed) return;
+  const said = (done.stderr || done.shortMessage || '').trim();
   throw new KfsError('host-unsupported', `${argv.join(' ')} failed in the lab's namespace: ${said}`, {
     next: 'see what this host allows: kfs lab probe',
   });
@@ -56,14 +57,14 @@ function raiseNetwork(): void {
   startRouter();
 }
 
-let router: ChildProcess | undefined;
+let router: (Pick<Subprocess, 'kill'> & Promise<unknown>) | undefined;
 
 /** Resolves when its port is free. */
 async function stopRouter(): Promise<void> {
-  if (!router) return;
-  const ended = new Promise(resolve => router!.removeAllListeners('exit').once('exit', resolve));
-  router.kill();
-  await ended;
+  const stopping = router;
+  router = undefined;
+  stopping?.kill();
+  await stopping;
 }
 
 /** Gives leases and names to the machines that there are. */
@@ -71,13 +72,16 @@ function startRouter(): void {
   const config = join(paths.run, 'dnsmasq.conf');
   const leases = join(paths.run, 'leases');
   writeFileSync(config, dnsmasqConfig(plan.network, plan.machines, launch.uplink.dns, leases));
-  const log = openSync(join(paths.logs, 'router.log'), 'a');
+  const file = join(paths.logs, 'router.log');
+  // execa passes on any file descriptor, but its types know only those up to 9.
+  const log = openSync(file, 'a') as 3;
   const argv = ['--no-daemon', '-C', config, '--pid-file='];
-  router = spawn(findProgram('dnsmasq')!, argv, { stdio: ['ignore', log, log] });
-  router.on('exit', status => {
-    console.error(
-      `the router (dnsmasq) ended with status ${status} (its log is ${join(paths.logs, 'router.log')})`,
-    );
+  const started = execa(findProgram('dnsmasq')!, argv, { stdio: ['ignore', log, log], reject: false });
+  closeSync(log);
+  router = started;
+  void started.then(({ exitCode, signal }) => {
+    if (router !== started) return;
+    console.error(`the router (dnsmasq) ended with status ${exitCode ?? signal} (its log is ${file})`);
     process.exit(1);
   });
 }
@@ -86,7 +90,7 @@ function startRouter(): void {
 function useOwnNames(): void {
   const file = join(paths.run, 'resolv.conf');
   writeFileSync(file, `nameserver ${plan.network.router}\nsearch ${plan.network.domain}\n`);
-  spawnSync('mount', ['--bind', file, '/etc/resolv.conf']);
+  execaSync('mount', ['--bind', file, '/etc/resolv.conf'], { reject: false });
 }
 
 /** The workstation's address exists in here only, so what it serves is served from here. */

@@ -1,6 +1,6 @@
 /** One machine of a running lab: its power, its process, its console. */
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { execa, execaSync, type Subprocess } from 'execa';
 import { KfsError } from '../../base/errors.ts';
 import { findProgram } from '../../base/host-packages.ts';
 import { type Boot, decideBoot } from '../machine/boot.ts';
@@ -22,7 +22,7 @@ const LOOP = { starts: 5, withinMs: 60_000 };
 
 export class RunningMachine {
   readonly console: Console;
-  private child: ChildProcess | undefined;
+  private child: Pick<Subprocess, 'pid'> | undefined;
   private gone: Promise<void> = Promise.resolve();
   private power: MachineStatus['power'] = 'off';
   private boot: Boot | undefined;
@@ -81,8 +81,8 @@ export class RunningMachine {
   /** In the router's switch, or not. The card itself stays up: User-mode Linux does not take up one that was down. */
   plugCable(plugged: boolean): void {
     const argv = ['link', 'set', tapName(this.index), ...(plugged ? ['master', BRIDGE] : ['nomaster'])];
-    const { status, stderr } = spawnSync(findProgram('ip')!, argv, { encoding: 'utf8' });
-    if (status !== 0)
+    const { failed, stderr } = execaSync(findProgram('ip')!, argv, { reject: false });
+    if (failed)
       throw new KfsError('lab-failed', `the cable of ${this.spec.name}: ${stderr.trim()}`, {
         next: 'kfs lab status',
       });
@@ -192,23 +192,26 @@ export class RunningMachine {
     this.boot = await decideBoot({ ...context, ...image, loader: this.backend === 'uml' });
     if (!this.wanted) return; // the plug was pulled meanwhile
     const { argv, env } = this.commandLine(this.boot);
-    const child = spawn(argv[0]!, argv.slice(1), {
+    const child = execa(argv[0]!, argv.slice(1), {
       cwd: this.paths.run,
-      env: { ...process.env, ...env },
-      stdio: ['pipe', 'pipe', 'pipe'],
+      env,
+      buffer: false,
+      reject: false,
       detached: true,
     });
     this.child = child;
     this.starts.push(Date.now());
-    this.console.plug(child.stdout!, child.stdin!);
-    child.stderr!.on('data', (bytes: Buffer) => this.console.note(bytes.toString().trimEnd()));
+    this.console.plug(child.stdout, child.stdin);
+    child.stderr.on('data', (bytes: Buffer) => this.console.note(bytes.toString().trimEnd()));
     this.change('on');
     this.gone = new Promise(resolve => {
-      child.on('error', error => {
-        this.ended = error.message;
-        if (!child.pid) this.over(child, resolve);
-      });
-      child.on('exit', (status, signal) => {
+      if (!child.pid)
+        void child.then(({ originalMessage }) => {
+          this.ended = originalMessage;
+          this.over(child, resolve);
+        });
+      // The result would also wait for the end of the output, which the kernel's helper processes hold open.
+      child.nodeChildProcess.on('exit', (status, signal) => {
         this.kill(); // helpers that outlive the kernel
         if (this.wanted) this.ended = howItEnded(this.console.recent, status, signal);
         this.over(child, resolve);
@@ -216,7 +219,7 @@ export class RunningMachine {
     });
   }
 
-  private over(child: ChildProcess, resolve: () => void): void {
+  private over(child: Pick<Subprocess, 'pid'>, resolve: () => void): void {
     if (this.child !== child) return;
     this.child = undefined;
     this.frozen = false;

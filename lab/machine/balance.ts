@@ -1,10 +1,5 @@
-/**
- * Each machine stays on one of the host's processors (processor.ts), but which machines have work changes. Where one
- * processor has more to do than it can while another has time, a machine moves.
- */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { execa } from 'execa';
 import { numbersIn, textOf } from './proc.ts';
 import { allowedIn } from './processor.ts';
 
@@ -143,8 +138,5 @@ function tasksOf(group: number): { inside: string; processor: number | undefined
 /** What has ended meanwhile makes no difference. */
 async function keepOn(processor: number, tasks: string[]): Promise<void> {
   const argv = ['--max-args=1', 'taskset', '--cpu-list', '--pid', String(processor)];
-  const child = spawn('xargs', argv, { stdio: ['pipe', 'ignore', 'ignore'] });
-  child.stdin.on('error', () => {});
-  child.stdin.end(tasks.join('\n'));
-  await once(child, 'close');
+  await execa('xargs', argv, { input: tasks.join('\n'), stdout: 'ignore', stderr: 'ignore', reject: false });
 }

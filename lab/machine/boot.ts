@@ -2,36 +2,41 @@
  * What a machine starts from, decided at each power-on as firmware does: a disk with a boot loader, else what the
  * image folder offers (an installer, or a ready system). Described by the image's `boot.json`.
  */
-import { open, readFile } from 'node:fs/promises';
+import { open } from 'node:fs/promises';
 import { join } from 'node:path';
+import { z } from 'zod';
 import { KfsError } from '../../base/errors.ts';
+import { readJson } from '../../base/json-file.ts';
 import type { LabMachine, LabNetwork } from '../spec.ts';
 import { loaderEntry } from './loader.ts';
 import { startFromNetwork } from './network-start.ts';
 import { refuseNoStick } from './stick.ts';
 
+const startSchema = z.object({
+  kernel: z.string().optional(),
+  initrd: z.string().optional(),
+  args: z.string(),
+});
+export type Start = z.infer<typeof startSchema>;
+
 /**
  * `boot.json`. File names are relative to its folder. In `args` are replaced: {name} {address} {mac} {domain}
  * {disk} {router} {workstation} {mirror} (the mirror's URL) and {console}.
  */
-export interface BootFile {
+const bootFileSchema = z.object({
   /** A ready system's disk: an empty system disk begins as a copy of it. */
-  clone?: string;
+  clone: z.string().optional(),
   /**
    * Starts a system that is there without its boot loader: quick. Without a `kernel` that is for User-mode Linux
    * only, and a machine with firmware starts as ever.
    */
-  direct?: Start;
+  direct: startSchema.optional(),
   /** What a machine with an empty system disk starts: kernel and initrd of the installer. */
-  install?: Start;
+  install: startSchema.optional(),
   /** How the ready system of `clone` is reached. */
-  ssh?: { user: string; knownHosts: string };
-}
-export interface Start {
-  kernel?: string;
-  initrd?: string;
-  args: string;
-}
+  ssh: z.object({ user: z.string(), knownHosts: z.string() }).optional(),
+});
+export type BootFile = z.infer<typeof bootFileSchema>;
 
 /** What the emulator is given. Without `direct` QEMU starts its firmware; UML always needs the arguments. */
 export interface Boot {
@@ -58,14 +63,14 @@ export interface BootContext {
 
 export async function readBootFile(image: string): Promise<BootFile> {
   const file = join(image, 'boot.json');
+  const next = 'build the image again: kfs image build';
   try {
-    return JSON.parse(await readFile(file, 'utf8')) as BootFile;
-  } catch (error) {
-    throw new KfsError('image-failed', `${file} can't be read: ${(error as Error).message}`, {
-      next: 'build the image again: kfs image build',
-      cause: error,
-    });
+    const found = readJson(file, bootFileSchema, next);
+    if (found) return found;
+  } catch (cause) {
+    throw new KfsError('image-failed', (cause as Error).message, { next, cause });
   }
+  throw new KfsError('image-failed', `${file} can't be read: it doesn't exist`, { next });
 }
 
 const STICK_ANEW = 'create the stick again: kfs run os-stick --force';

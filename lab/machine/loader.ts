@@ -3,13 +3,11 @@
  * partition that systemd-boot reads, and takes arguments and initrd from the first of them, so that the disk
  * decides how it is booted. The kernel is not taken: User-mode Linux is its own.
  */
-import { execFile } from 'node:child_process';
 import { mkdir, open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
+import { execa } from 'execa';
 import { KfsError } from '../../base/errors.ts';
 
-const run = promisify(execFile);
 const ESP = 'c12a7328-f81f-11d2-ba4b-00a0c93ec93b';
 const SECTOR = 512;
 const NO_ESP = 'there is no EFI system partition';
@@ -29,9 +27,10 @@ export async function loaderEntry(
   try {
     const image = `${disk}@@${await espOffset(disk)}`;
     const tool = async (...argv: string[]) => {
-      const env = { ...process.env, MTOOLS_SKIP_CHECK: '1' };
+      const env = { MTOOLS_SKIP_CHECK: '1' };
       const [program, ...rest] = argv;
-      return (await run(program!, ['-i', image, ...rest], { env, maxBuffer: 2 ** 20 })).stdout;
+      return (await execa(program!, ['-i', image, ...rest], { env, stdin: 'ignore', maxBuffer: 2 ** 20 }))
+        .stdout;
     };
     const names = (await tool('mdir', '-b', '::/loader/entries')).match(/[^/\s]+\.conf/gi) ?? [];
     const entries = await Promise.all(

@@ -1,7 +1,7 @@
 /** User-mode Linux: the kernel is a program. Its command line, and how its keys are pressed. */
-import { spawn } from 'node:child_process';
 import { statfsSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { findProgram } from '../../base/host-packages.ts';
 import { inDays } from '../network/time.ts';
 import type { Quirks } from '../quirks.ts';
@@ -64,22 +64,17 @@ const QUIET = ['dummy.numdummies=0', 'nbd.nbds_max=0', 'pty.legacy_count=0'];
 const umlFolder = (run: string): string => join(run, 'uml');
 
 /** Presses ctrl-alt-del: systemd stops everything in order and restarts, which `noreboot` turns into an end. */
-export function umlPowerButton(run: string, name: string): Promise<void> {
+export async function umlPowerButton(run: string, name: string): Promise<void> {
   const request = Buffer.alloc(12 + 512);
   request.writeUInt32LE(0xcafebabe, 0); // magic of the management console, version 2
   request.writeUInt32LE(2, 4);
   request.writeUInt32LE(3, 8);
   request.write('cad', 12);
   const socket = join(umlFolder(run), name, 'mconsole');
-  return new Promise((resolve, reject) => {
-    const nc = spawn(findProgram('nc.openbsd') ?? 'nc', ['-U', '-u', '-w', '1', socket], {
-      stdio: ['pipe', 'ignore', 'pipe'],
-    });
-    nc.on('error', reject);
-    nc.on('close', () => resolve());
-    nc.stdin.on('error', () => {});
-    nc.stdin.end(request);
-  });
+  const nc = findProgram('nc.openbsd') ?? 'nc';
+  const result = await execa(nc, ['-U', '-u', '-w', '1', socket], { input: request, reject: false });
+  // A machine that doesn't listen yet is no error, but an nc that doesn't start is one.
+  if (result.exitCode === undefined) throw result;
 }
 
 /**

@@ -1,5 +1,4 @@
 /** Builds the pages of a book with Astro. */
-import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { cp, mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
@@ -59,11 +58,12 @@ async function refuseForeign(out: string): Promise<void> {
   });
 }
 
-function runAstro({ book, base, out, log, print, signal }: BuildOptions, cache: string): Promise<void> {
-  const child = spawn(process.execPath, [ASTRO, 'build'], {
+async function runAstro({ book, base, out, log, print, signal }: BuildOptions, cache: string): Promise<void> {
+  // A start that finds the site in the cache doesn't need execa.
+  const { execa } = await import('execa');
+  const child = execa(process.execPath, [ASTRO, 'build'], {
     cwd: CHECKOUT,
     env: {
-      ...process.env,
       ASTRO_TELEMETRY_DISABLED: '1',
       KFS_SITE_BOOK: resolve(book),
       KFS_SITE_BASE: base,
@@ -71,8 +71,10 @@ function runAstro({ book, base, out, log, print, signal }: BuildOptions, cache: 
       KFS_SITE_CACHE: cache,
       ...(print && { KFS_SITE_PRINT: '1' }),
     },
-    stdio: ['ignore', 'pipe', 'pipe'],
-    ...(signal && { signal }),
+    stdin: 'ignore',
+    buffer: false,
+    reject: false,
+    cancelSignal: signal,
   });
   let tail = '';
   const collect = (chunk: Buffer) => {
@@ -82,15 +84,10 @@ function runAstro({ book, base, out, log, print, signal }: BuildOptions, cache: 
   };
   child.stdout.on('data', collect);
   child.stderr.on('data', collect);
-  return new Promise((done, fail) => {
-    child.on('error', fail);
-    child.on('close', status => {
-      if (status === 0) return done();
-      fail(
-        new KfsError('book-invalid', `the site does not build\n${tail.trim()}`, {
-          next: 'Mend the place named above.',
-        }),
-      );
-    });
+  const { failed, shortMessage } = await child;
+  signal?.throwIfAborted();
+  if (!failed) return;
+  throw new KfsError('book-invalid', `the site does not build\n${tail.trim() || shortMessage}`, {
+    next: 'Mend the place named above.',
   });
 }

@@ -2,27 +2,26 @@
  * Where the running server is, for the second `kfs start`. Only a note: that one runner works in a state
  * directory is held by the journal's lock, which ends with its process.
  */
-import { readFileSync, rmSync } from 'node:fs';
-import { writeWhole } from '../plan/write.ts';
+import { rmSync } from 'node:fs';
+import { z } from 'zod';
+import { readJsonIfIntact } from '../../base/json-file.ts';
+import { replaceFile } from '../../base/replace-file.ts';
 import { HELLO_PATH } from '../protocol/messages.ts';
 
-export interface ServerAddress {
-  pid: number;
+const addressSchema = z.object({
+  pid: z.number(),
   /** With the token: readable by its owner only, mode 0600. */
-  url: string;
-  book: string;
-}
+  url: z.string(),
+  book: z.string(),
+});
+export type ServerAddress = z.infer<typeof addressSchema>;
 
 export function writeAddress(file: string, address: ServerAddress): void {
-  writeWhole(file, `${JSON.stringify(address)}\n`, 0o600);
+  replaceFile(file, `${JSON.stringify(address)}\n`, 0o600);
 }
 
 export function readAddress(file: string): ServerAddress | undefined {
-  try {
-    return JSON.parse(readFileSync(file, 'utf8')) as ServerAddress;
-  } catch {
-    return undefined;
-  }
+  return readJsonIfIntact(file, addressSchema);
 }
 
 export function removeAddress(file: string): void {

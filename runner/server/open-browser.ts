@@ -1,9 +1,9 @@
 /** Opens the reader's browser where there is a display, without showing the token to `ps`. */
-import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { writeWhole } from '../plan/write.ts';
+import { execa } from 'execa';
+import { replaceFile } from '../../base/replace-file.ts';
 
 export const hasDisplay = (env: NodeJS.ProcessEnv = process.env): boolean =>
   process.platform === 'darwin' || Boolean(env.DISPLAY || env.WAYLAND_DISPLAY);
@@ -14,15 +14,14 @@ export const hasDisplay = (env: NodeJS.ProcessEnv = process.env): boolean =>
  */
 export function openBrowser(url: string, folder: string): void {
   const file = join(folder, 'open.html');
-  writeWhole(
+  replaceFile(
     file,
     `<!doctype html><meta http-equiv="refresh" content="0;url=${url}"><title>Kubernetes From Scratch</title>\n`,
     0o600,
   );
   const opener = process.platform === 'darwin' ? 'open' : 'xdg-open';
-  const child = spawn(opener, [pathToFileURL(file).href], { detached: true, stdio: 'ignore' });
   // Without an opener the printed address is enough.
-  child.on('error', () => {});
-  child.unref();
+  const child = execa(opener, [pathToFileURL(file).href], { detached: true, stdio: 'ignore', reject: false });
+  child.nodeChildProcess.unref();
   setTimeout(() => rmSync(file, { force: true }), 60_000).unref();
 }

@@ -4,8 +4,11 @@
  */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, stat, utimes } from 'node:fs/promises';
 import { join, relative } from 'node:path';
+import { z } from 'zod';
+import { readJsonIfIntact } from '../../base/json-file.ts';
+import { replaceFile } from '../../base/replace-file.ts';
 import { siteScripts } from './csp.ts';
 import type { Site } from './static.ts';
 
@@ -41,7 +44,7 @@ const STAMP = '.kfs-scripts.json';
 export async function prepareSite(sources: SiteSources, building: () => void = () => {}): Promise<Site> {
   const digest = await sourcesDigest(sources);
   const folder = join(sources.cache, digest);
-  const scripts = (await readStamp(folder)) ?? (await buildInto(folder, sources, building));
+  const scripts = readStamp(folder) ?? (await buildInto(folder, sources, building));
   await forgetOld(sources.cache, folder);
   return { folder, scripts };
 }
@@ -84,14 +87,11 @@ async function buildInto(
   await rm(folder, { recursive: true, force: true });
   await build(book, folder);
   const scripts = await siteScripts(folder);
-  await writeFile(join(folder, STAMP), JSON.stringify(scripts));
+  replaceFile(join(folder, STAMP), JSON.stringify(scripts));
   return scripts;
 }
 
-async function readStamp(folder: string): Promise<string[] | undefined> {
-  const text = await readFile(join(folder, STAMP), 'utf8').catch(() => undefined);
-  return text === undefined ? undefined : JSON.parse(text);
-}
+const readStamp = (folder: string) => readJsonIfIntact(join(folder, STAMP), z.array(z.string()));
 
 /** Keeps the last few, by when they were last served. */
 async function forgetOld(cache: string, current: string): Promise<void> {

@@ -74,6 +74,20 @@ test('a command that fails tells the end of what it said', async () => {
   });
 });
 
+test('a command gets exactly its variables and its input, and its output comes back unchanged', async () => {
+  const env = { PATH: process.env.PATH };
+  assert.equal((await run(['env'], { env })).output, `PATH=${env.PATH}\n`);
+  assert.equal((await run(['cat'])).output, '');
+  assert.equal((await run(['cat'], { input: '' })).output, '');
+  const input = 'größer\r\n'.repeat(100_000);
+  let lines = 0;
+  assert.ok((await run(['cat'], { input, onLine: line => (lines += line ? 1 : 0) })).output === input);
+  assert.equal(lines, 100_000);
+  await run(['true'], { input });
+  await assert.rejects(run(['sh', '-c', 'kill -KILL $$']), /ended by SIGKILL/);
+  await assert.rejects(run(['true'], { cwd: '/nonexistent' }), { code: 'ENOENT' });
+});
+
 test('a full disk is told as that', async () => {
   const failing = run(['sh', '-c', 'echo "x: No space left on device" >&2; exit 1']);
   await assert.rejects(failing, { code: 'disk-full' });

@@ -2,13 +2,13 @@
  * The user's cache folder, and the one way in which something gets into it: made beside its final name, under
  * a lock, and renamed when it is whole. What has its final name was complete when it got it.
  */
-import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, open, readFile, rename, rm, statfs } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { execaSync } from 'execa';
 import { KfsError } from '../../base/errors.ts';
 
 /** What long work tells whoever waits for it; `done` of `total` in whatever unit the phase has. */
@@ -163,18 +163,24 @@ export async function shareLock(file: string): Promise<Lock | undefined> {
 }
 
 function holds(fd: number, how: '--shared' | '--exclusive' = '--exclusive'): boolean {
-  const { status, stderr, error } = spawnSync('flock', ['-n', how, '3'], {
-    stdio: ['ignore', 'ignore', 'pipe', fd],
+  const {
+    exitCode: status,
+    stderr,
+    cause,
+  } = execaSync('flock', ['-n', how, '3'], {
+    // execa passes on any file descriptor, but its types know only those up to 9.
+    stdio: ['ignore', 'ignore', 'pipe', fd as 3],
+    reject: false,
   });
   if (status === 0 || status === 1) return status === 0; // 1: somebody else has it
-  if (!error) {
+  if (!cause) {
     const next =
       "use a directory on this computer's own disk, because some network file systems have no file locks";
-    throw new KfsError('host-unsupported', `files can't be locked here: ${stderr.toString().trim()}`, {
+    throw new KfsError('host-unsupported', `files can't be locked here: ${stderr.trim()}`, {
       next,
     });
   }
-  throw new KfsError('host-unsupported', "flock (from util-linux) isn't installed", { cause: error });
+  throw new KfsError('host-unsupported', "flock (from util-linux) isn't installed", { cause });
 }
 
 /** Clock ticks after boot at which a process started: with its number, its identity. Empty if there is none. */

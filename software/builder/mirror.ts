@@ -1,10 +1,6 @@
-/** Where this host gets Debian from: its own apt says it, so no host name is written in this project. */
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
+import { execa } from 'execa';
 import { KfsError } from '../../base/errors.ts';
 import { ensurePackages } from '../../base/host-packages.ts';
-
-const run = promisify(execFile);
 
 export interface DebianMirror {
   /** Base of the archive, without a slash at the end. */
@@ -30,7 +26,7 @@ const FORMAT = '$(REPO_URI)|$(SUITE)|$(CREATED_BY)|$(ORIGIN)|$(LABEL)';
 /** `KFS_DEBIAN_MIRROR` goes before: the address of a mirror, and behind a blank that of the security archive. */
 export async function debianMirror(env: NodeJS.ProcessEnv = process.env): Promise<DebianMirror> {
   const options = await proxyOptions();
-  const targets = await run('apt-get', ['indextargets', '--format', FORMAT]).catch(() => ({ stdout: '' }));
+  const targets = await execa('apt-get', ['indextargets', '--format', FORMAT]).catch(() => ({ stdout: '' }));
   const own = parseTargets(targets.stdout);
   const told = parseTold(env.KFS_DEBIAN_MIRROR ?? '');
   if (own) return { ...(told ?? own), options };
@@ -70,7 +66,7 @@ export function parseTargets(text: string): { archive: string; security?: string
 const trim = (uri: string): string => uri.replace(/\/+$/, '');
 
 async function proxyOptions(): Promise<string[]> {
-  const { stdout } = await run('apt-config', ['dump']).catch(() => ({ stdout: '' }));
+  const { stdout } = await execa('apt-config', ['dump']).catch(() => ({ stdout: '' }));
   return stdout
     .split('\n')
     .filter(line => /^Acquire::https?::(Proxy|CaInfo)\b/i.test(line))

@@ -1,7 +1,7 @@
 /** Whether a user may make namespaces on this host. Tried for real: the rules differ too much to be read off settings. */
-import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
+import { execaSync } from 'execa';
 
 export interface Denied {
   why: string;
@@ -10,9 +10,9 @@ export interface Denied {
 
 /** `flags` are those of unshare(1). undefined when they may be made. */
 export function namespacesDenied(flags: string[]): Denied | undefined {
-  const tried = spawnSync('unshare', [...flags, '--fork', 'true'], { encoding: 'utf8' });
-  if (tried.status === 0) return undefined;
-  const said = (tried.stderr || String(tried.error)).trim();
+  const tried = execaSync('unshare', [...flags, '--fork', 'true'], { reject: false });
+  if (!tried.failed) return undefined;
+  const said = (tried.stderr || String(tried.shortMessage)).trim();
   const remedy = /sub[ug]id/.test(said) ? moreUsers() : remedyOf();
   return { why: `users may not create namespaces here: ${remedy.why ?? said}`, next: remedy.next };
 }

@@ -1,7 +1,7 @@
 /** Runs a command, hands out its lines, keeps the end of its output for the message when it fails. */
-import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
+import { execa } from 'execa';
 import { KfsError } from '../../base/errors.ts';
 import { findProgram } from '../../base/host-packages.ts';
 
@@ -39,10 +39,13 @@ export async function run(argv: string[], options: ProcessOptions = {}): Promise
   const what = options.what ?? argv[0]!;
   const program = findProgram(argv[0]!);
   if (!program) throw new KfsError('host-unsupported', `${argv[0]} isn't installed`);
-  const child = spawn('nice', [...POLITE, ...DIE_WITH_US, program, ...argv.slice(1)], {
+  const child = execa('nice', [...POLITE, ...DIE_WITH_US, program, ...argv.slice(1)], {
     env: options.env ?? process.env,
+    extendEnv: false, // the host's variables must not reach a build
     cwd: options.cwd,
-    stdio: [options.input === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'],
+    buffer: false,
+    reject: false,
+    ...(options.input === undefined ? { stdin: 'ignore' } : { input: options.input }),
     detached: true, // its own process group, so that an abort ends what it started too
   });
   let killer: NodeJS.Timeout | undefined;
@@ -51,28 +54,26 @@ export async function run(argv: string[], options: ProcessOptions = {}): Promise
     killer = setTimeout(() => signalGroup(child.pid, 'SIGKILL'), PATIENCE_MS);
   };
   options.signal?.addEventListener('abort', stop, { once: true });
-  if (options.input !== undefined) child.stdin?.end(options.input);
   const output: Buffer[] = [];
-  child.stdout!.on('data', (bytes: Buffer) => output.push(bytes));
+  child.stdout.on('data', (bytes: Buffer) => output.push(bytes));
   const tail: string[] = [];
   const errors: string[] = [];
-  createInterface({ input: child.stderr! }).on('line', line => {
+  createInterface({ input: child.stderr }).on('line', line => {
     errors.push(line);
     if (errors.length > ERRORS) errors.shift();
   });
   const merged = new PassThrough();
-  child.stdout!.pipe(merged, { end: false });
-  child.stderr!.pipe(merged, { end: false });
+  child.stdout.pipe(merged, { end: false });
+  child.stderr.pipe(merged, { end: false });
   createInterface({ input: merged }).on('line', line => {
     tail.push(line);
     if (tail.length > TAIL) tail.shift();
     options.onLine?.(line);
   });
   try {
-    const status = await new Promise<number | string>((resolve, reject) => {
-      child.on('error', reject);
-      child.on('close', (code, signal) => resolve(signal ?? code ?? 0));
-    });
+    const result = await child;
+    const status = result.signal ?? result.exitCode;
+    if (status === undefined) throw result; // it didn't start
     merged.end();
     if (options.signal?.aborted) throw new KfsError('interrupted', `${what} was stopped`);
     if (status !== 0) throw failure(what, status, [...errors.filter(line => !tail.includes(line)), ...tail]);

@@ -3,11 +3,12 @@
  * JSON that Ignition reads. One thing is added: `{ local: FILE }` stands for the contents of a file of the workstation,
  * so that no key is written on a page.
  */
-import { execFile } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { chmodSync, existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
 import { parse } from 'yaml';
 import { KfsError } from '../../base/errors.ts';
+import { replaceFile } from '../../base/replace-file.ts';
 
 /** Pure but for the files that `local` names. Throws when one of them cannot be read, or the text is not YAML. */
 export function ignitionOf(yaml: string): string {
@@ -38,22 +39,33 @@ function read(file: string): Buffer {
   }
 }
 
+function ignitionFrom(file: string): string {
+  try {
+    return ignitionOf(read(file).toString());
+  } catch (error) {
+    if (error instanceof KfsError) throw error;
+    // Later lines of the parser's message quote the file, which may contain a key.
+    const why = (error as Error).message.replace(/:?\n.*/s, '');
+    throw new KfsError('image-failed', `${file} isn't a valid config: ${why}`, {
+      next: 'correct the YAML in this file',
+      cause: error,
+    });
+  }
+}
+
 /** Writes `out`, readable by its owner only, since a host key is in it; the same content is not written again. */
 export function writeConfig(from: string, out: string): void {
-  const text = ignitionOf(read(from).toString());
-  mkdirSync(dirname(out), { recursive: true, mode: 0o700 });
-  if (!existsSync(out) || readFileSync(out, 'utf8') !== text) {
-    writeFileSync(`${out}.new`, text, { mode: 0o600, flush: true });
-    renameSync(`${out}.new`, out);
-  }
+  const text = ignitionFrom(from);
+  if (!existsSync(out) || readFileSync(out, 'utf8') !== text) replaceFile(out, text, 0o600);
   chmodSync(out, 0o600);
 }
 
 /** What `ignition-validate` of the image has to say of a config: nothing when it is right to the letter. */
-export function remarksOn(config: string, image: string): Promise<string> {
-  return new Promise(resolve => {
-    execFile(join(image, 'ignition-validate'), [config], (error, stdout, stderr) => {
-      resolve(`${stdout}${stderr}`.trim() || (error ? error.message : ''));
-    });
+export async function remarksOn(config: string, image: string): Promise<string> {
+  const result = await execa(join(image, 'ignition-validate'), [config], {
+    stdin: 'ignore',
+    all: true,
+    reject: false,
   });
+  return result.all?.trim() || (result.shortMessage ?? '');
 }

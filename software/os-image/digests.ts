@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { replaceFile } from '../../base/replace-file.ts';
 import { takeLock } from '../builder/cache.ts';
-import { replaceFile } from '../place.ts';
 import { changedFiles, formatSums, readSums, type Sums, sumsOf } from '../sums.ts';
 
 /** What of the image goes into the mirror. */
@@ -45,7 +45,7 @@ export async function adoptImage(folder: string): Promise<void> {
     const others = ALL.filter(name => name !== 'os.raw.zst');
     if (!/^[0-9a-f]{64}$/.test(digest) || !others.every(name => existsSync(join(folder, name)))) return;
     const sums = { ...(await sumsOf(folder, others)), 'os.raw.zst': digest };
-    await replaceFile(listOf(folder), formatSums(sums));
+    replaceFile(listOf(folder), formatSums(sums));
   } finally {
     await lock.release();
   }

@@ -2,7 +2,6 @@
  * Rules `shell-syntax` and `shellcheck`: what the shell itself and shellcheck say of each text. All texts are
  * written to one temporary directory, and each program is started once.
  */
-import { execFile } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -92,7 +91,7 @@ async function runShellcheck(
   const result = await run(program, [...options, ...files]);
   if (result.code === 'ENOENT') return { findings: [], notice: SHELLCHECK_MISSING };
   if (!result.stdout.trim().startsWith('{'))
-    throw new Error(`shellcheck failed: ${result.stderr || result.code}`);
+    throw new Error(`shellcheck failed: ${result.stderr || result.shortMessage}`);
   const { comments } = JSON.parse(result.stdout) as { comments: Comment[] };
   return {
     findings: comments
@@ -117,16 +116,9 @@ function toFinding({ line, column, code, message }: Comment, text: StepText): Fi
   };
 }
 
-interface Ran {
-  stdout: string;
-  stderr: string;
-  code: string | number;
-}
-
 /** A program that ends with a status is no error here: shellcheck says so when it found something. */
-const run = (program: string, args: string[]): Promise<Ran> =>
-  new Promise(resolve => {
-    execFile(program, args, { maxBuffer: 64 * 2 ** 20 }, (error, stdout, stderr) => {
-      resolve({ stdout, stderr, code: error?.code ?? 0 });
-    });
-  });
+async function run(program: string, args: string[]) {
+  // Every command compiles the book, but only lint gets here.
+  const { execa } = await import('execa');
+  return execa(program, args, { stdin: 'ignore', reject: false });
+}

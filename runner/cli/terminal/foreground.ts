@@ -1,5 +1,6 @@
 /** What a command does with its terminal: Ctrl-C stops its work, or another program gets the terminal. */
-import { spawn } from 'node:child_process';
+
+import { execa } from 'execa';
 import { KfsError } from '../../../base/errors.ts';
 import { onInterrupt } from '../../../base/interrupt.ts';
 
@@ -17,15 +18,11 @@ export function interruptible(): AbortSignal {
 }
 
 /** Gives the terminal to another program: what would end us ends it, and its exit status is ours. Rejects when it does not start. */
-export function handTerminal([program, ...words]: string[]): Promise<void> {
+export async function handTerminal([program, ...words]: string[]): Promise<void> {
   // Before it starts: it may be asked to end at once. Ctrl-C reaches it by itself, as often as it is typed.
   process.on('SIGINT', () => {}).on('SIGTERM', () => child.kill('SIGTERM'));
-  const child = spawn(program!, words, { stdio: 'inherit' });
-  return new Promise((resolve, reject) => {
-    child.on('error', reject);
-    child.on('exit', (status, signal) => {
-      process.exitCode = status ?? (signal ? 130 : 1);
-      resolve();
-    });
-  });
+  const child = execa(program!, words, { stdio: 'inherit', reject: false, forceKillAfterDelay: false });
+  const result = await child;
+  if (child.pid === undefined) throw result.cause;
+  process.exitCode = result.exitCode ?? 130;
 }

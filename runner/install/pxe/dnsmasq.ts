@@ -1,6 +1,7 @@
 /** Runs dnsmasq for as long as we live: it needs root's ports, and it must be silent when nobody looks after it. */
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
+import { execa, execaSync } from 'execa';
 import { KfsError } from '../../../base/errors.ts';
 import { ensurePackages, findProgram } from '../../../base/host-packages.ts';
 
@@ -48,13 +49,11 @@ export async function startDnsmasq(config: string, onLine: (line: string) => voi
   const mode = prefix.length > 0 ? '--keep-in-foreground' : '--no-daemon';
   const dnsmasq = [findProgram('dnsmasq')!, mode, `--conf-file=${config}`, '--pid-file='];
   const [program, ...words] = [...prefix, 'sh', '-c', GUARD, 'kfs-dnsmasq', ...dnsmasq];
-  const child = spawn(program!, words, { stdio: ['pipe', 'pipe', 'pipe'] });
+  // A signal would end only the guard. The end of its input ends dnsmasq too.
+  const child = execa(program!, words, { buffer: false, reject: false, cleanup: false });
   child.stdin.on('error', () => {}); // it has ended, which `ended` tells
-  const ended = new Promise<number>(resolve => {
-    child.on('error', () => resolve(127));
-    child.on('close', status => resolve(status ?? 1));
-  });
-  await started(child, ended, onLine);
+  const ended = child.then(({ exitCode }) => exitCode ?? 1);
+  await started([child.stdout, child.stderr], ended, onLine);
   return {
     again: () => void child.stdin.write('\n'),
     ended,
@@ -69,17 +68,17 @@ export async function startDnsmasq(config: string, onLine: (line: string) => voi
 function asRoot(): string[] {
   if (process.getuid?.() === 0) return [];
   process.stderr.write('The ports of DHCP and TFTP belong to root, so sudo may ask for your password.\n');
-  if (findProgram('sudo') && spawnSync('sudo', ['-v'], { stdio: 'inherit' }).status === 0)
+  if (findProgram('sudo') && !execaSync('sudo', ['-v'], { stdio: 'inherit', reject: false }).failed)
     return ['sudo', '-n'];
   throw new KfsError('host-unsupported', 'only root may answer machines that start from the network', {
     next: 'run the command as a user who may use sudo, or leave out --boot',
   });
 }
 
-function started(child: ChildProcess, ended: Promise<number>, onLine: (line: string) => void): Promise<void> {
+function started(output: Readable[], ended: Promise<number>, onLine: (line: string) => void): Promise<void> {
   return new Promise((resolve, reject) => {
     const said: string[] = [];
-    for (const stream of [child.stdout!, child.stderr!])
+    for (const stream of output)
       createInterface({ input: stream }).on('line', line => {
         said.push(line);
         if (said.length > 20) said.shift();

@@ -1,6 +1,4 @@
-/** What `pdfinfo` says about a printed book. */
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
+import { execa } from 'execa';
 import { findProgram } from '../../../base/host-packages.ts';
 
 /** The sheet of each place that a link leads to, by its id, which Chromium writes as a URL has it; the first is 1. */
@@ -13,6 +11,5 @@ export const countPages = async (pdf: string): Promise<number> =>
   Number(/^Pages:\s+(\d+)$/m.exec(await pdfinfo(pdf))?.[1]);
 
 async function pdfinfo(...args: string[]): Promise<string> {
-  const limits = { maxBuffer: 64 * 1024 * 1024 };
-  return (await promisify(execFile)(findProgram('pdfinfo') ?? 'pdfinfo', args, limits)).stdout;
+  return (await execa(findProgram('pdfinfo') ?? 'pdfinfo', args)).stdout;
 }

@@ -2,12 +2,13 @@
  * The whole book as one PDF. Chromium lays out the page that `components/print` makes, and prints it twice, because the
  * table of contents can name the sheets only when they are known.
  */
-import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
+import { replaceFile } from '../../../base/replace-file.ts';
 import { serveSite } from '../../server/static.ts';
 import { buildSite } from '../build-site.ts';
 import { ensurePrinter, openChromium } from './chromium.ts';
@@ -32,7 +33,6 @@ export async function printBook(options: PrintOptions): Promise<{ out: string; p
   const out = await targetFile(book, options.file);
   await ensurePrinter(say);
   const folder = await mkdtemp(join(tmpdir(), 'kfs-pdf-'));
-  const fresh = `${out}.new-${process.pid}`;
   try {
     const site = join(folder, 'site');
     say('building the pages');
@@ -48,12 +48,12 @@ export async function printBook(options: PrintOptions): Promise<{ out: string; p
     say('printing it, with page numbers in the contents');
     const links = { outline: true, tagged: true };
     const pdf = await page.pdf({ preferCSSPageSize: true, printBackground: true, ...links });
-    await writeFile(fresh, pdf);
-    const pages = await countPages(fresh);
-    await rename(fresh, out);
+    await writeFile(draft, pdf);
+    const pages = await countPages(draft);
+    replaceFile(out, pdf);
     return { out, pages };
   } finally {
-    for (const path of [fresh, folder]) await rm(path, { recursive: true, force: true });
+    await rm(folder, { recursive: true, force: true });
   }
 }
 

@@ -99,7 +99,7 @@ test('dependencies point one way: no layer imports what it may not', () => {
 });
 
 const isTest = (file: string): boolean =>
-  /\.(test|spec|bench)\.ts$|\/testing\/|\/bench\.ts$|^e2e\//.test(file);
+  /\.(test|spec|bench)\.ts$|\/testing\/|(?<!commands)\/bench\.ts$|^e2e\//.test(file);
 const outsideCli = (): string[] => sources().filter(file => layerOf(file) !== 'runner/cli');
 const containing = (files: string[], pattern: RegExp): string[] =>
   files.filter(file => pattern.test(readFileSync(join(ROOT, file), 'utf8')));
@@ -111,6 +111,14 @@ test('only the command line imports commander', () => {
 test('nothing imports the command line', () => {
   const importers = outsideCli().filter(file => importsOf(file).some(one => layerOf(one) === 'runner/cli'));
   assert.deepEqual(importers, []);
+});
+
+test('the program starts without e2e/, which only `kfs test` and `kfs bench` load when they are called', () => {
+  const importers = sources().filter(
+    file => !isTest(file) && importsOf(file).some(one => layerOf(one) === 'e2e'),
+  );
+  assert.deepEqual(importers.sort(), ['runner/cli/commands/bench.ts', 'runner/cli/commands/test.ts']);
+  assert.deepEqual(containing(importers, /(\bfrom |^import |^\S.*import\()'[./]+e2e\//m), []);
 });
 
 test('what operates a cluster prints nothing', () => {

@@ -9,7 +9,6 @@ import { after, before, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import AxeBuilder from '@axe-core/playwright';
 import { type Browser, chromium, type Page } from '@playwright/test';
-import { PassedPages } from '../../e2e/harness/passed/pages.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { buildSite } from '../../runner/publish/build-site.ts';
 import { CHECKOUT } from '../../runner/state.ts';
@@ -201,17 +200,13 @@ const PHONE = { width: 360, height: 740 };
 
 test('on a phone no page is wider than the screen', WHOLE_BOOK, async () => {
   const wider: string[] = [];
-  const passed = new PassedPages('width', import.meta.filename);
   for (const path of pages) {
-    const html = readFileSync(fileOf(path)!, 'utf8');
-    if (passed.has(html)) continue;
     const page = await open(path, { viewport: PHONE }, 'load');
     const wide = await page.evaluate(async () => {
       await document.fonts.ready;
       return document.documentElement.scrollWidth;
     });
     if (wide > PHONE.width) wider.push(`${path} is ${wide} wide`);
-    else passed.remember(html);
     await page.close();
   }
   assert.deepEqual(wider, []);
@@ -223,11 +218,8 @@ const WITH_CODE = ['', 'outline/', 'before/how-to-read/'].map(path => BASE + pat
 /** Every day the pages that have one of each kind of element between them; all of them with the slow proofs. */
 test('axe finds nothing on a page, and all text has contrast enough in both themes', WHOLE_BOOK, async () => {
   const samples = pagesWithEachKind(new Map(pages.map(path => [path, kindsOf(path)])));
-  const passed = new PassedPages('axe', import.meta.filename);
   for (const path of process.env.KFS_FULL ? pages : new Set([...WITH_CODE, ...samples])) {
     const code = WITH_CODE.includes(path);
-    const looked = `${code} ${readFileSync(fileOf(path)!, 'utf8')}`;
-    if (passed.has(looked)) continue;
     const page = await open(path, { colorScheme: 'light' }, 'load');
     await page.waitForFunction(blocksAreReachable);
     assert.deepEqual(await problemsOf(page, code), [], path);
@@ -235,7 +227,6 @@ test('axe finds nothing on a page, and all text has contrast enough in both them
       document.documentElement.dataset.theme = 'dark';
     });
     assert.deepEqual(await problemsOf(page, code, ['color-contrast']), [], `${path}, dark`);
-    passed.remember(looked);
     await page.close();
   }
 });

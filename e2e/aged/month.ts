@@ -17,7 +17,7 @@ kfs-etcdctl put /book/saved yesterday --lease="$id" > /dev/null
 echo "$id"`);
   await lab.save(SAVE);
   await lab.restore(SAVE);
-  const up = await lab.kfs('lab', 'up', '--no-power', '--later', String(DAYS));
+  const up = await lab.kfs('lab', 'up', '--closed', '--no-power', '--later', String(DAYS));
   if (up.status !== 0) return [up.output];
   await lab.powerOn();
 

@@ -19,7 +19,7 @@ const TRIALS = {
 
 export const agedSuite: Suite = {
   name: 'aged',
-  full: true,
+  scope: 'full',
   minutes: 25,
   about:
     'certificates are renewed in time and reach every program, and a lab that was saved a month ago works',

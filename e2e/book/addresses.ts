@@ -49,7 +49,7 @@ export async function assignAddresses(
   writeFileSync(plan, readFileSync(plan, 'utf8').replace(network, `$&\n  devices: ${DEVICES}`));
   return sumOf(
     await runBook(state, ['--from', 'dhcp-own-address', '--to', 'dhcp-server', '--prove'], signal),
-    await succeeds(state, ['lab', 'up', '--no-power'], signal),
+    await succeeds(state, ['lab', 'up', '--closed', '--no-power'], signal),
     await runBook(state, ['appendices/dhcp', '--prove'], signal),
     await continueElsewhere(state, control, signal),
   );

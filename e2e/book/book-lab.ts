@@ -8,21 +8,19 @@ import { Lab } from '../../lab/lab.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { stateWithDisks } from '../../runner/lab/state.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
-import type { Counts, Suite, SuiteContext } from '../harness/suite.ts';
+import { type Counts, failure, type Suite, type SuiteContext } from '../harness/suite.ts';
 import { asRoot, powerOn } from './as-root.ts';
 import { tellKept } from './fresh-lab.ts';
 
 const KFS = join(CHECKOUT, 'kfs');
 const MACHINE = 'n1';
 
-/** A suite that needs a lab: where none can run it is skipped, with the reason. */
+/** A suite that needs a lab: where none can run it fails, with the reason. */
 export const inLab =
   (run: Suite['run']): Suite['run'] =>
   async context => {
     const lacks = labLacks();
-    if (!lacks) return run(context);
-    process.stdout.write(`skipped: this host can't run a lab: ${lacks}\n`);
-    return { passed: 0, failed: 0, skipped: 1 };
+    return lacks ? failure(`didn't run: this host can't run a lab: ${lacks}`) : run(context);
   };
 
 /** The same, with a lab of its own, of which nothing is left, unless it is to be kept. */
@@ -74,7 +72,7 @@ export class BookLab {
 
   /** A lab with one machine whose disk is empty, and everything up to the first step that needs the machine. */
   async begin(): Promise<Ended> {
-    const up = await this.kfs('lab', 'up', '--no-power');
+    const up = await this.kfs('lab', 'up', '--closed', '--no-power');
     return up.status === 0 ? this.kfs('run', '--to', 'plan') : up;
   }
 
@@ -151,7 +149,7 @@ export class BookLab {
   async restore(name: string): Promise<void> {
     if (await this.isOn()) await this.cutPower();
     await this.lab.restore(name, [], stateWithDisks(this.paths));
-    const up = await this.kfs('lab', 'up', '--no-power');
+    const up = await this.kfs('lab', 'up', '--closed', '--no-power');
     if (up.status !== 0) throw new Error(`the lab does not come up after a restore: ${up.output}`);
   }
 

@@ -25,5 +25,5 @@ test('what comes after a failure is not run', async () => {
     return { passed: 1 - failed, failed, skipped: 0 };
   };
   const counts = await inTurn([step('first', 0), step('second', 1), step('third', 0)]);
-  assert.deepEqual([ran, counts], [['first', 'second'], { passed: 1, failed: 1, skipped: 0 }]);
+  assert.deepEqual([ran, counts], [['first', 'second'], { passed: 1, failed: 1, skipped: 0, failures: [] }]);
 });

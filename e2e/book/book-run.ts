@@ -2,12 +2,12 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { CHECKOUT } from '../../runner/state.ts';
-import { type Counts, runCommand } from '../harness/suite.ts';
+import { type Counts, failure, NOTHING, type Outcome, runCommand, withFailures } from '../harness/suite.ts';
 
 const KFS = join(CHECKOUT, 'kfs');
 
-/** Each step on each of its machines is a test; a run that runs nothing has failed. */
-export async function runBook(state: string, args: string[], signal: AbortSignal): Promise<Counts> {
+/** Each step on each of its machines is a test, unless it was restored. A run that runs nothing has failed. */
+export async function runBook(state: string, args: string[], signal: AbortSignal): Promise<Outcome> {
   process.stdout.write(`\n$ kfs run ${args.join(' ')}\n`);
   const report = join(state, 'junit.xml');
   rmSync(report, { force: true });
@@ -15,10 +15,15 @@ export async function runBook(state: string, args: string[], signal: AbortSignal
   const text = existsSync(report) ? readFileSync(report, 'utf8') : '';
   const count = (what: string) =>
     Number(text.match(new RegExp(`<testsuites [^>]*\\b${what}="(\\d+)"`))?.[1] ?? 0);
-  const [tests, failures, skipped] = [count('tests'), count('failures'), count('skipped')];
-  if (tests === 0) return { passed: 0, failed: 1, skipped: 0 };
-  const failed = status !== 0 && failures === 0 ? 1 : failures;
-  return { passed: tests - failures - skipped, failed, skipped };
+  const failures = [
+    ...text.matchAll(/<testcase name="([^"]*)"[^>]*>\s*<failure [^>]*message="([^"]*)"/g),
+  ].map(([, cell, reason]) =>
+    `${cell}: ${reason}`.replace(/&#(\d+);/g, (_, code) => String.fromCharCode(code)),
+  );
+  const passed = count('tests') - count('failures') - count('skipped');
+  if (failures.length === 0 && (status !== 0 || count('tests') === 0))
+    failures.push(`kfs run ${args.join(' ')} ended with status ${status} after ${passed} steps`);
+  return withFailures({ ...NOTHING, passed }, failures);
 }
 
 /** The first step that the last run of the book did not restore; undefined when it restored all. */
@@ -33,8 +38,9 @@ export function kfs(state: string, args: string[], signal: AbortSignal): Promise
 }
 
 /** A command of `kfs` that is a test of its own. */
-export async function succeeds(state: string, args: string[], signal: AbortSignal): Promise<Counts> {
-  return oneTest((await kfs(state, args, signal)) === 0);
+export async function succeeds(state: string, args: string[], signal: AbortSignal): Promise<Outcome> {
+  const status = await kfs(state, args, signal);
+  return status === 0 ? oneTest(true) : failure(`kfs ${args.join(' ')} ended with status ${status}`);
 }
 
 export const oneTest = (good: boolean): Counts => ({
@@ -43,10 +49,11 @@ export const oneTest = (good: boolean): Counts => ({
   skipped: 0,
 });
 
-export const sumOf = (...all: Counts[]): Counts => ({
+export const sumOf = (...all: Outcome[]): Outcome => ({
   passed: all.reduce((total, { passed }) => total + passed, 0),
   failed: all.reduce((total, { failed }) => total + failed, 0),
   skipped: all.reduce((total, { skipped }) => total + skipped, 0),
+  failures: all.flatMap(({ failures = [] }) => failures),
 });
 
 /** One after another, up to the first in which something fails. */

@@ -13,7 +13,7 @@ export async function inFreshLab(
 ): Promise<Counts> {
   const state = mkdtempSync(join(tmpdir(), `kfs-${name}-`));
   try {
-    const up = await succeeds(state, ['lab', 'up', '--no-power'], signal);
+    const up = await succeeds(state, ['lab', 'up', '--closed', '--no-power'], signal);
     return up.failed > 0 ? up : await work(state, up);
   } finally {
     const never = new AbortController().signal;

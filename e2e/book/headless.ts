@@ -1,31 +1,53 @@
 /** The workstation's chapters, run headless from an empty state: once to prove their checks, once more to change nothing. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { parseDocument } from 'yaml';
 import type { Suite } from '../harness/suite.ts';
-import { runBook, sumOf } from './book-run.ts';
+import { inTurn, runBook, succeeds } from './book-run.ts';
 
-const TO_THE_PLAN = ['before', 'one-machine/prerequisites'];
-const CHAPTERS = [...TO_THE_PLAN, 'one-machine/roots-of-trust'];
+const TRUST = 'one-machine/roots-of-trust';
+
+export const firstPagesSuite: Suite = {
+  name: 'first-pages',
+  scope: 'quick',
+  about: "the real book's first pages, up to the plan and its variables, with --prove and then --twice",
+  run: onWorkstation('plan-env'),
+};
 
 export const headlessSuite: Suite = {
   name: 'headless',
-  about: 'the chapters of the workstation, for real, with --prove and then --twice',
-  async run({ signal }) {
-    const state = mkdtempSync(join(tmpdir(), 'kfs-headless-'));
-    try {
-      // The plan of the book's example is written only if its step is named.
-      const planned = await runBook(state, [...TO_THE_PLAN, 'plan', '--prove'], signal);
-      rehearse(join(state, 'cluster.yaml'));
-      const trusted = await runBook(state, ['one-machine/roots-of-trust', '--prove'], signal);
-      const second = await runBook(state, [...CHAPTERS, '--twice'], signal);
-      return sumOf(planned, trusted, second);
-    } finally {
-      rmSync(state, { recursive: true, force: true });
-    }
-  },
+  scope: 'book',
+  minutes: 25,
+  about: "the workstation's chapters with the example's plan and all software, with --prove and then --twice",
+  run: onWorkstation(TRUST),
 };
 
-/** With machines of a reader's own, somebody would have to carry the backup out of the house. */
-const rehearse = (plan: string): void =>
-  writeFileSync(plan, readFileSync(plan, 'utf8').replaceAll('power: manual', 'power: lab'));
+function onWorkstation(to: string): Suite['run'] {
+  return async ({ signal, output }) => {
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-headless-'));
+    const state = folder.path;
+    return await inTurn([
+      // The plan of the book's example is written only if its step is named.
+      () => runBook(state, ['--to', 'plan', '--prove'], signal),
+      () => succeeds(state, ['record', 'write', join(output, 'record.json')], signal),
+      () => {
+        rehearse(state);
+        return runBook(state, ['--from', 'plan-show', '--to', to, '--prove'], signal);
+      },
+      () => runBook(state, ['--to', to, '--twice'], signal),
+    ]);
+  };
+}
+
+/**
+ * With machines of a reader's own, somebody would have to carry the backup out of the house. And the example's addresses
+ * may be real ones here, so ssh gets no way to them.
+ */
+function rehearse(state: string): void {
+  const [file, config] = [join(state, 'cluster.yaml'), join(state, 'unreachable.config')];
+  writeFileSync(config, 'ProxyCommand false\n');
+  const plan = parseDocument(readFileSync(file, 'utf8').replaceAll('power: manual', 'power: lab'));
+  plan.setIn(['ssh', 'config'], config);
+  writeFileSync(file, plan.toString());
+}

@@ -16,7 +16,7 @@ const AWAY = 'away-services';
 
 export const joiningSuite: Suite = {
   name: 'joining',
-  full: true,
+  scope: 'full',
   minutes: 140,
   about:
     'blank machines join by themselves, two with the runner, and two while the workstation and the first machine are off',

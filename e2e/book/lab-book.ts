@@ -16,14 +16,8 @@ import { countControls } from './cis.ts';
 import { inFreshLab } from './fresh-lab.ts';
 import { measuredIn } from './measured.ts';
 
-/** Minutes that a run of the whole takes on two cores once the software is built, other suites beside it. */
-const MINUTES = { prove: 31, twice: 12, after: 12, short: 7 };
-
 /** The chapter in which everything is built, which takes most of an hour where nothing is cached. */
 const BUILDS = 'one-machine/prerequisites';
-
-/** Where there is no time for the whole: to the end of etcd, and as far once more. */
-const SHORT = 'etcd-reboot';
 
 /** Steps after which all that was done must hold, if all is asked for: the machine has restarted, the power was cut. */
 const DISTURBED = ['proof-numbers-after-reboot', 'proof-numbers-after-cut'];
@@ -33,7 +27,8 @@ const CONFORMANCE = 'proof-conformance';
 
 export const labBookSuite: Suite = {
   name: 'lab-book',
-  beside: true,
+  scope: 'book',
+  minutes: 60,
   about:
     "the book on a lab machine to its end, with --prove, then --twice; what nothing has changed for is restored (--full: from an empty disk, every check after the reboot and the power cut, then Kubernetes' own tests, the CIS benchmark, the secrets)",
   run: inLab(context => inFreshLab('lab-book', context, state => bookInLab(state, context))),
@@ -41,7 +36,7 @@ export const labBookSuite: Suite = {
 
 /** The lab writes the plan, so the run that proves begins below the step that would have written it. */
 async function bookInLab(state: string, context: SuiteContext): Promise<Counts> {
-  const { signal, output, fits } = context;
+  const { signal, output } = context;
   const { chapters } = await compileBook(CHECKOUT);
   const built = chapters.find(({ slug }) => slug === BUILDS)!.steps.at(-1)!;
   const before = sumOf(
@@ -50,16 +45,7 @@ async function bookInLab(state: string, context: SuiteContext): Promise<Counts> 
   );
   if (before.failed > 0) return before;
   const record = join(output, 'record.json');
-  if (fits(MINUTES.prove)) return sumOf(before, await wholeBook(state, record, context));
-  if (!fits(MINUTES.short)) return sumOf(before, late('the book after the software'));
-  const { counts: short } = await prove(state, record, [SHORT], context);
-  if (short.failed > 0) return sumOf(before, short);
-  return sumOf(
-    before,
-    short,
-    await runBook(state, ['--to', SHORT, '--twice'], signal),
-    late(`the book after ${SHORT}`),
-  );
+  return sumOf(before, await wholeBook(state, record, context));
 }
 
 /**
@@ -98,19 +84,18 @@ function beforeTheCut({ steps }: Manifest): string {
 }
 
 async function wholeBook(state: string, record: string, context: SuiteContext): Promise<Counts> {
-  const { signal, full, fits } = context;
+  const { signal, full } = context;
   const paths = statePaths(state);
   const watch = full ? watchMachine(paths) : undefined;
   try {
     const ends = full ? DISTURBED : [beforeTheCut(await compileBook(CHECKOUT))];
     const { counts: proven, begun } = await prove(state, record, [...ends, undefined], context);
     process.stdout.write(measuredIn(record));
+    process.stdout.write(`\nTo show this run in the book: kfs record accept ${record}\n`);
     if (proven.failed > 0) return proven;
-    if (!fits(MINUTES.twice)) return sumOf(proven, late('the same once more'));
     const from = begun === undefined ? [] : ['--from', begun];
     const again = sumOf(proven, await runBook(state, [...from, '--twice'], signal));
     if (!watch) return again;
-    if (!fits(MINUTES.after)) return sumOf(again, late('conformance, the benchmark and the search'));
     const controls = await countControls(state);
     const conformance = await runBook(state, [CONFORMANCE], signal);
     process.stdout.write('\nsecrets, after all that\n');
@@ -118,9 +103,4 @@ async function wholeBook(state: string, record: string, context: SuiteContext): 
   } finally {
     await watch?.end();
   }
-}
-
-function late(what: string): Counts {
-  process.stdout.write(`\nskipped: ${what}: it wouldn't finish in time\n`);
-  return { passed: 0, failed: 0, skipped: 1 };
 }

@@ -22,7 +22,7 @@ const GROWN = 'scale-holder';
 
 export const machinesSuite: Suite = {
   name: 'machines',
-  full: true,
+  scope: 'full',
   minutes: 130,
   about: 'a cluster grows from one machine to three, and loses each of them in turn',
   run: onCluster('machines', (state, { signal, output }) => {
@@ -46,7 +46,7 @@ export const machinesSuite: Suite = {
 
 export const threeSuite: Suite = {
   name: 'three',
-  full: true,
+  scope: 'full',
   minutes: 120,
   about: 'the whole book from empty disks, with three machines in the plan from the first page on',
   run: inLab(context =>

@@ -28,7 +28,7 @@ export const addMachines = (
 ): Promise<Counts> =>
   inTurn([
     () => succeeds(state, ['plan', 'add', ...machines], signal),
-    () => succeeds(state, ['lab', 'up', '--no-power', ...labOptions], signal),
+    () => succeeds(state, ['lab', 'up', '--closed', '--no-power', ...labOptions], signal),
   ]);
 
 /** The runner installs them over the network, and then runs the book's steps on them. */

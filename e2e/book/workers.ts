@@ -13,7 +13,7 @@ const WORKER = 'roles=storage+node';
 
 export const workersSuite: Suite = {
   name: 'workers',
-  full: true,
+  scope: 'full',
   minutes: 65,
   about: 'one machine joins, then three at once; one is replaced by a blank one, and then taken out',
   run: onCluster('workers', (state, { signal, output }) => [
@@ -31,7 +31,7 @@ export const workersSuite: Suite = {
 
 export const pcSuite: Suite = {
   name: 'pc',
-  full: true,
+  scope: 'full',
   minutes: 60,
   about: "a PC with Secure Boot joins, from its firmware to a node with Debian's own kernel",
   run: onCluster(

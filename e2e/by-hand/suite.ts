@@ -15,7 +15,7 @@ const SCALE_OUT = 'many-machines/scale-out';
 
 export const byHandSuite: Suite = {
   name: 'by-hand',
-  full: true,
+  scope: 'full',
   minutes: 60,
   about: 'a reader pastes the whole book into terminals, from one machine to three and through all drills',
   run: inBookLab('by-hand', async ({ state, paths, log }, { signal }) => {

@@ -13,15 +13,16 @@ function logOf(t: TestContext): string {
 
 test('a suite beside the others tells what it has counted, and its output is kept', async t => {
   const log = logOf(t);
-  const suite = beginBeside<{ name: string; passed: number }[]>(
-    ['test', 'style', '--only', 'nothing'],
+  const suite = beginBeside<{ name: string; passed: number; failed: number }[]>(
+    ['test', 'record'],
     log,
     new AbortController().signal,
   );
   const [result] = (await suite.finish()) ?? [];
-  assert.deepEqual([result?.name, result?.passed], ['style', 1]);
-  assert.match(readFileSync(log, 'utf8'), /── style/);
-  assert.doesNotMatch(readFileSync(log, 'utf8'), /1 passed, 0 failed$/m, 'the last word is not its');
+  assert.equal(result?.name, 'record');
+  assert.ok(result.passed + result.failed > 0);
+  assert.match(readFileSync(log, 'utf8'), /── record/);
+  assert.doesNotMatch(readFileSync(log, 'utf8'), / failed$/m, 'it prints no summary');
 });
 
 test('one that ends without a word has told nothing, and one that is stopped ends', async t => {

@@ -1,8 +1,9 @@
 /** A suite that runs beside the others, in a process of its own; what it prints is kept until its turn comes. */
-import { spawn } from 'node:child_process';
-import { closeSync, createReadStream, openSync } from 'node:fs';
-import { join } from 'node:path';
+
+import { createReadStream, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { execa } from 'execa';
 import { CHECKOUT } from '../../runner/state.ts';
 
 const MAIN = join(CHECKOUT, 'runner', 'cli', 'main.ts');
@@ -15,24 +16,24 @@ export interface Beside<Result> {
 
 /** Starts `kfs` with these arguments. What it prints goes to the file `log`; what it tells, by `process.send`, is its result. */
 export function beginBeside<Result>(args: string[], log: string, signal: AbortSignal): Beside<Result> {
-  const file = openSync(log, 'w');
-  const child = spawn(process.execPath, [MAIN, ...args], {
-    cwd: CHECKOUT,
-    stdio: ['ignore', file, file, 'ipc'],
-  });
-  closeSync(file);
+  mkdirSync(dirname(log), { recursive: true });
+  writeFileSync(log, '');
   let told: Result | undefined;
   let over = false;
-  const stop = () => child.kill('SIGTERM');
-  signal.addEventListener('abort', stop, { once: true });
-  child.on('message', message => {
-    told = message as Result;
-  });
-  const end = () => {
+  // The shell opens the log, because execa would pipe to it, and wait for every process that has inherited the pipe.
+  void execa('sh', ['-c', 'exec "$@" >> "$0" 2>&1', log, process.execPath, MAIN, ...args], {
+    cwd: CHECKOUT,
+    stdio: 'ignore',
+    ipc: true,
+    cancelSignal: signal,
+    // A suite that is stopped takes its time to remove its lab.
+    forceKillAfterDelay: false,
+    cleanup: false,
+    reject: false,
+  }).then(({ ipcOutput }) => {
+    told = ipcOutput[0] as Result | undefined;
     over = true;
-    signal.removeEventListener('abort', stop);
-  };
-  child.once('error', end).once('close', end);
+  });
   return {
     finish: async () => {
       for (let start = 0, last = false; !last; ) {

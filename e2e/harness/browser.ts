@@ -1,53 +1,61 @@
 /** End-to-end tests in a real Chromium, by Playwright. */
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CHECKOUT } from '../../runner/state.ts';
-import { PassedTests } from './passed/passed.ts';
-import { readersIn, watching } from './passed/readers.ts';
-import { type Counts, nothingMatches, runCommand, type Suite, sayUnchanged, tool } from './suite.ts';
+import { z } from 'zod';
+import { readJson } from '../../base/json-file.ts';
+import { runOffline } from './offline.ts';
+import { CHROMIUM, NAMESPACES, SSH } from './packages.ts';
+import { NOTHING, type Suite, tool, withFailures } from './suite.ts';
 import { testFiles } from './unit.ts';
+
+/** The part of Playwright's JSON report that we read. */
+const groupSchema = z.object({
+  specs: z
+    .array(
+      z.object({ file: z.string(), title: z.string(), tests: z.array(z.object({ status: z.string() })) }),
+    )
+    .optional(),
+  get suites() {
+    return z.array(groupSchema).optional();
+  },
+});
+type Group = z.infer<typeof groupSchema>;
+
+const specsIn = ({ specs = [], suites = [] }: Group): NonNullable<Group['specs']> => [
+  ...specs,
+  ...suites.flatMap(specsIn),
+];
+
+const filesWith = (filter = ''): string[] =>
+  testFiles(['e2e/*.spec.ts']).filter(file => file.includes(filter));
 
 export const browserSuite: Suite = {
   name: 'browser',
-  needs: ['chromium'],
-  about: 'reading, clicking and proving in Chromium against the real runner',
-  async run({ output, signal, filter, trusting }) {
-    const passed = new PassedTests('browser');
-    const files = testFiles(['e2e/*.spec.ts']);
-    const known = passed.has(...files);
-    if (trusting && known) {
-      sayUnchanged('these tests');
-      return { passed: 0, failed: 0, skipped: 0 };
-    }
-    const readers = join(output, 'readers');
+  scope: 'quick',
+  about: 'a small book in Chromium, with the real server and engine, and three machines behind sshd',
+  needs: [CHROMIUM, ...SSH, ...NAMESPACES],
+  beside: true,
+  matches: filter => filesWith(filter).length > 0,
+  async run({ output, signal, filter }) {
     const report = join(output, 'report.json');
     const args = [
       'test',
       '--config',
       'e2e/playwright.config.ts',
       '--reporter=list,json',
-      ...(filter ? ['--pass-with-no-tests', filter] : []),
+      ...filesWith(filter),
     ];
-    const status = await runCommand(tool('playwright'), args, signal, {
+    const { status, strays } = await runOffline(tool('playwright'), args, signal, {
       PLAYWRIGHT_JSON_OUTPUT_NAME: report,
-      ...watching(readers, join(CHECKOUT, files[0]!)),
     });
-    const counts = countsOfReport(readFileSync(report, 'utf8'), status);
-    const some = Object.values(counts).some(count => count > 0);
-    if (!filter && counts.failed + counts.skipped === 0) passed.remember([files], readersIn(readers));
-    return filter && !some ? nothingMatches(filter) : counts;
+    const specs = specsIn(readJson(report, groupSchema, 'run `kfs test browser` again') ?? {});
+    const failures = specs
+      .filter(({ tests }) => tests.some(test => test.status !== 'expected'))
+      .map(
+        ({ file, title, tests }) =>
+          `e2e/${file}: ${title}: ${tests[0]?.status === 'skipped' ? "didn't run" : 'failed'}`,
+      );
+    const passed = specs.length - failures.length;
+    if (status !== 0 && failures.length === 0) failures.push(`Playwright ended with status ${status}`);
+    return withFailures({ ...NOTHING, passed }, [...failures, ...strays]);
   },
 };
-
-/** Totals of Playwright's JSON report; a flaky test is a failed one. */
-function countsOfReport(text: string, status: number): Counts {
-  const { stats } = JSON.parse(text) as {
-    stats: { expected: number; unexpected: number; flaky: number; skipped: number };
-  };
-  const failed = stats.unexpected + stats.flaky;
-  return {
-    passed: stats.expected,
-    failed: status !== 0 && failed === 0 ? 1 : failed,
-    skipped: stats.skipped,
-  };
-}

@@ -1,28 +1,41 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { chooseSuites } from './choose.ts';
-import type { Suite } from './suite.ts';
+import { type Choice, chooseSuites } from './choose.ts';
+import { SUITES } from './suites.ts';
+import { testFiles } from './unit.ts';
 
-const SUITES = [{ name: 'unit' }, { name: 'lab' }, { name: 'slow', full: true }] as Suite[];
+const chosen = (names: string[], choice?: Choice) =>
+  chooseSuites(SUITES, names, choice).map(({ name }) => name);
 
-const chosen = (names: string[], full?: boolean, more?: string[]) =>
-  chooseSuites(SUITES, names, full, more).map(({ name }) => name);
-
-test('nothing named means all but the slow ones, --full those too, and a name that one alone', () => {
-  assert.deepEqual(chosen([]), ['unit', 'lab']);
-  assert.deepEqual(chosen([], true), ['unit', 'lab', 'slow']);
-  assert.deepEqual(chosen(['slow', 'unit']), ['unit', 'slow']);
-});
-
-test('a slow suite may be added to those of every day', () => {
-  assert.deepEqual(chosen([], false, ['slow']), ['unit', 'lab', 'slow']);
-  assert.throws(() => chosen([], false, ['typo']), { message: 'there is no suite typo' });
+test('nothing named means the quick suites, --full all, and a name that one alone', () => {
+  assert.deepEqual(chosen([]), ['style', 'book', 'record', 'types', 'browser', 'first-pages', 'unit']);
+  assert.equal(chosen([], { full: true }).length, SUITES.length);
+  assert.deepEqual(chosen(['slow', 'unit'], { full: true }), ['unit', 'slow']);
+  assert.deepEqual(chosen([], { scope: ['book'] }), ['lab-book', 'headless']);
+  assert.deepEqual(chosen([], { with: ['slow'] }), [...chosen([]), 'slow']);
 });
 
 test('a suite that does not exist is a mistake on the command line, and the names are listed', () => {
-  assert.throws(() => chosen(['unit', 'typo']), {
-    code: 'usage',
-    message: 'there is no suite typo',
-    next: 'suites are unit, lab, slow',
+  const mistake = { code: 'usage', message: 'there is no suite typo', next: /^suites are .*\bunit, / };
+  assert.throws(() => chosen(['unit', 'typo']), mistake);
+  assert.throws(() => chosen([], { with: ['typo'] }), mistake);
+});
+
+test('--only leaves out every suite without such a test, and is a mistake if that leaves none', () => {
+  assert.deepEqual(chosen([], { only: 'harness/choose', full: true }), ['unit']);
+  assert.deepEqual(chosen([], { only: 'lab/lab.test' }), ['lab']);
+  assert.deepEqual(chosen(['mistakes', 'killed', 'aged'], { only: 'etcd' }), ['mistakes', 'killed']);
+  assert.throws(() => chosen([], { only: 'no-such-thing', full: true }), { code: 'usage' });
+  assert.throws(() => chosen(['unit'], { only: 'run.spec' }), {
+    next: 'run kfs test browser --only run.spec',
   });
+});
+
+test('every test file belongs to a suite', () => {
+  const files = testFiles(['!node_modules/**', '**/*.{test,spec}.ts']);
+  assert.ok(files.includes('e2e/harness/choose.test.ts'));
+  assert.deepEqual(
+    files.filter(file => !SUITES.some(suite => suite.matches?.(file))),
+    [],
+  );
 });

@@ -2,17 +2,44 @@
 import { KfsError } from '../../base/errors.ts';
 import type { Suite } from './suite.ts';
 
-/**
- * Those that are named, else all that are for every day and the slow ones of `more`, or with `full` all. Throws for a
- * name that no suite has.
- */
-export function chooseSuites(suites: Suite[], names: string[], full = false, more: string[] = []): Suite[] {
+export interface Choice {
+  scope?: string[];
+  full?: boolean;
+  with?: string[];
+  only?: string;
+}
+
+/** The suites that are named and those of the scopes; without either, the quick ones. `only` narrows the choice. */
+export function chooseSuites(
+  suites: Suite[],
+  names: string[],
+  choice: Choice = {},
+  reports: string[] = [],
+): Suite[] {
+  const named = [...names, ...(choice.with ?? [])];
   const known = suites.map(({ name }) => name);
-  const unknown = [...names, ...more].filter(name => !known.includes(name));
+  const unknown = named.filter(name => ![...known, ...reports].includes(name));
   if (unknown.length > 0) {
     const next = `suites are ${known.join(', ')}`;
     throw new KfsError('usage', `there is no suite ${unknown.join(', ')}`, { next });
   }
-  if (names.length > 0) return suites.filter(({ name }) => [...names, ...more].includes(name));
-  return suites.filter(suite => full || !suite.full || more.includes(suite.name));
+  const scopes = choice.scope ?? (names.length > 0 ? [] : defaultScopes(choice));
+  const chosen = suites.filter(({ name, scope }) => named.includes(name) || scopes.includes(scope));
+  const { only } = choice;
+  if (only === undefined) return chosen;
+  const matching = chosen.filter(suite => suite.matches?.(only));
+  if (matching.length > 0) return matching;
+  const others = suites.filter(suite => suite.matches?.(only)).map(({ name }) => name);
+  throw new KfsError('usage', `no test of these suites matches ${only}`, {
+    next:
+      others.length > 0
+        ? `run kfs test ${others.join(' ')} --only ${only}`
+        : "give a part of a test file's path",
+  });
+}
+
+/** Whoever asks for a file needn't know whether it needs a lab. */
+function defaultScopes({ full, only }: Choice): string[] {
+  if (full) return ['quick', 'lab', 'book', 'full'];
+  return only === undefined ? ['quick'] : ['quick', 'lab'];
 }

@@ -1,10 +1,40 @@
 /** Debian packages that the tests use, with the reason that is printed before they are installed. */
-export const TEST_PACKAGES = [
-  { package: 'chromium', why: 'a real browser for the end-to-end tests', probe: 'chromium' },
-  { package: 'poppler-utils', why: 'reads the printed book', probe: 'pdfinfo' },
-  { package: 'shellcheck', why: "kfs lint looks at every step's shell with it", probe: 'shellcheck' },
-  { package: 'openssh-server', why: 'a real sshd for the tests of remote steps', probe: '/usr/sbin/sshd' },
-  { package: 'openssh-client', why: 'steps reach machines through it', probe: 'ssh' },
-  { package: 'jq', why: 'steps of the book pick from JSON with it', probe: 'jq' },
-  { package: 'openssl', why: 'checks every certificate that kfs pki makes', probe: 'openssl' },
+import type { HostPackage } from '../../base/host-packages.ts';
+
+const named = (name: string, probe: string, why: string): HostPackage => ({ package: name, probe, why });
+
+export const CHROMIUM = named('chromium', process.env.CHROMIUM ?? 'chromium', 'a real browser for the pages');
+export const POPPLER = named('poppler-utils', 'pdfinfo', 'reads the printed book');
+export const SHELLCHECK = named('shellcheck', 'shellcheck', "kfs lint looks at every step's shell with it");
+export const GO = named('golang-go', 'go', "asks Go's verifier about our certificates");
+export const SUDO = named('sudo', 'sudo', 'a step that is stopped may have used it');
+
+const SSH_CLIENT = named('openssh-client', 'ssh', 'steps reach machines through it');
+export const SSH = [SSH_CLIENT, named('openssh-server', '/usr/sbin/sshd', 'a real sshd for remote steps')];
+
+export const NAMESPACES = [
+  named('iproute2', 'ip', 'gives tests a network of their own'),
+  named('nftables', 'nft', 'filters the packets in that network'),
+];
+
+/** What the book's steps use on the workstation. */
+export const WORKSTATION = [
+  SSH_CLIENT,
+  named('curl', 'curl', 'steps of the book fetch with it'),
+  named('jq', 'jq', 'steps of the book pick from JSON with it'),
+  named('openssl', 'openssl', 'checks every certificate that kfs pki makes'),
+];
+
+/** The suite has no network, so its tests can't install these themselves. */
+export const UNIT = [
+  ...SSH,
+  ...NAMESPACES,
+  SHELLCHECK,
+  named('procps', 'pgrep', 'finds the processes of a step'),
+  named('zsh', 'zsh', "reads the plan's variables"),
+  named('cpio', 'cpio', 'unpacks an archive of ours'),
+  named('dnsmasq-base', 'dnsmasq', 'answers machines that start from the network'),
+  named('mtools', 'mtype', 'reads loader entries'),
+  named('fdisk', 'sfdisk', 'makes a partition table to read'),
+  named('dosfstools', 'mkfs.vfat', 'makes an EFI system partition to read'),
 ];

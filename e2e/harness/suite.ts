@@ -1,13 +1,15 @@
 /** A suite of the project's own tests: what it is, how it runs, what it counted. */
-import { spawn } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { constants } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import { execa } from 'execa';
+import type { HostPackage } from '../../base/host-packages.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 
 export interface Counts {
   passed: number;
   failed: number;
+  /** Only for random trials that happened to try nothing. A test that can't run has failed. */
   skipped: number;
 }
 
@@ -20,14 +22,16 @@ export interface Suite {
   name: string;
   /** What it proves, in a line. */
   about: string;
-  /** Only with `--full`: slow proofs. */
-  full?: boolean;
-  /** How long it takes on two cores with everything built; where less time is left it is not begun. */
+  /** The command that runs it: `npm test`, `npm run test:lab`, `npm run test:book`, or only `npm run test:full`. */
+  scope: 'quick' | 'lab' | 'book' | 'full';
+  /** About how long it takes on two cores. Its time limit follows from this. */
   minutes?: number;
   /** Wants one processor, and runs beside those that follow it where there is another. */
   beside?: boolean;
   /** Debian packages without which it cannot run at all. */
-  needs?: string[];
+  needs?: HostPackage[];
+  /** Whether it has tests that `--only` selects with this text. A suite without this function has none. */
+  matches?(filter: string): boolean;
   run(context: SuiteContext): Promise<Outcome>;
 }
 
@@ -39,28 +43,22 @@ export interface SuiteContext {
   filter?: string;
   /** Slow proofs are asked for. */
   full?: boolean;
-  /** Everything is run, also that for which nothing has changed. */
+  /** No saved chapter is restored. */
   fresh?: boolean;
   /** The lab in which the book has run stays, for a person to look at. */
   keep?: boolean;
-  /** Tests that have passed, and for which nothing has changed since, may be left out. */
-  trusting?: boolean;
-  /** Whether what takes so many minutes is expected to end within the time that was given (`--within`). */
-  fits(minutes: number): boolean;
 }
 
-/** What a suite counts in which nothing matches the filter: it is skipped, with the reason. */
-export function nothingMatches(filter: string): Counts {
-  process.stdout.write(`skipped: nothing matches ${filter}\n`);
-  return { passed: 0, failed: 0, skipped: 1 };
-}
+export const NOTHING: Counts = { passed: 0, failed: 0, skipped: 0 };
 
-/** What need not run again is told, and counts as nothing. */
-export function sayUnchanged(tests: string): void {
-  process.stdout.write(
-    `${tests} passed before, and nothing that they depend on has changed (--fresh runs them, too)\n`,
-  );
-}
+/** Adds a failed test for each line. */
+export const withFailures = (outcome: Outcome, lines: string[]): Outcome => ({
+  ...outcome,
+  failed: outcome.failed + lines.length,
+  failures: [...lines, ...(outcome.failures ?? [])],
+});
+
+export const failure = (cause: string): Outcome => withFailures(NOTHING, [cause]);
 
 /** Where reports and pictures of a test run are kept. */
 export const outputFolder = (name: string): string => {
@@ -74,34 +72,35 @@ export const outputFolder = (name: string): string => {
 export const tool = (name: string): string => join(CHECKOUT, 'node_modules', '.bin', name);
 
 /** Runs a command in the checkout with its output on ours; resolves with the exit status, 128 + n for a signal. */
-export function runCommand(
+export async function runCommand(
   command: string,
   args: string[],
   signal: AbortSignal,
   environment: Record<string, string> = {},
 ): Promise<number> {
-  return new Promise((resolve, reject) => {
-    // The pinned Node first: the tools find `node` by PATH, and the system's own may be too old for them.
-    const PATH = `${join(CHECKOUT, 'node_modules', '.bin')}:${process.env.PATH ?? ''}`;
-    const env = { ...process.env, PATH, ...environment };
-    const child = spawn(command, args, { cwd: CHECKOUT, stdio: ['ignore', 'inherit', 'inherit'], env });
-    const stop = () => child.kill('SIGTERM');
-    signal.addEventListener('abort', stop, { once: true });
-    child.once('error', reject);
-    child.once('close', (code, name) => {
-      signal.removeEventListener('abort', stop);
-      resolve(code ?? 128 + constants.signals[name!]);
-    });
+  // The pinned Node comes first, because the system's own may be too old for the tools. Only root's PATH has sbin.
+  const PATH = `${join(CHECKOUT, 'node_modules', '.bin')}:${process.env.PATH ?? ''}:/usr/sbin`;
+  const result = await execa(command, args, {
+    cwd: CHECKOUT,
+    env: { PATH, ...environment },
+    stdio: ['ignore', 'inherit', 'inherit'],
+    cancelSignal: signal,
+    forceKillAfterDelay: 60_000,
+    // At Ctrl-C, the suite ends its commands itself, and then removes its lab.
+    cleanup: false,
+    reject: false,
   });
+  if (result.signal) return 128 + constants.signals[result.signal];
+  if (result.exitCode === undefined) throw result;
+  return result.exitCode;
 }
 
 /** Counts of a list of commands, each a test of its own. */
-export async function countCommands(commands: [string, string[]][], context: SuiteContext): Promise<Counts> {
-  const counts: Counts = { passed: 0, failed: 0, skipped: 0 };
+export async function countCommands(commands: [string, string[]][], context: SuiteContext): Promise<Outcome> {
+  const failures: string[] = [];
   for (const [command, args] of commands) {
     const status = await runCommand(command, args, context.signal);
-    if (status === 0) counts.passed++;
-    else counts.failed++;
+    if (status !== 0) failures.push(`${[basename(command), ...args].join(' ')} ended with status ${status}`);
   }
-  return counts;
+  return withFailures({ ...NOTHING, passed: commands.length - failures.length }, failures);
 }

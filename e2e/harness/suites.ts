@@ -1,15 +1,12 @@
-/**
- * All suites, in the order in which they run: the book on a lab machine takes longest, so it begins; a machine in
- * User-mode Linux uses one processor, and the other suites run meanwhile on the others. Of these, what fails fast comes
- * first, and the slow proofs come last.
- */
+/** All suites, in the order in which they run. Within a scope, what fails fast comes first. */
 import { join } from 'node:path';
 import { CHECKOUT } from '../../runner/state.ts';
 import { agedSuite } from '../aged/suite.ts';
-import { headlessSuite } from '../book/headless.ts';
+import { firstPagesSuite, headlessSuite } from '../book/headless.ts';
 import { joiningSuite } from '../book/joining.ts';
 import { labBookSuite } from '../book/lab-book.ts';
 import { labBuildSuite } from '../book/lab-build.ts';
+import { labEtcdSuite } from '../book/lab-etcd.ts';
 import { machinesSuite, threeSuite } from '../book/machines.ts';
 import { pcSuite, workersSuite } from '../book/workers.ts';
 import { byHandSuite } from '../by-hand/suite.ts';
@@ -17,41 +14,30 @@ import { killedSuite } from '../killed/suite.ts';
 import { mistakesSuite } from '../mistakes/suite.ts';
 import { upgradedSuite } from '../upgraded/suite.ts';
 import { browserSuite } from './browser.ts';
-import { faultsSuite } from './faults.ts';
+import { FILES } from './files.ts';
+import { CHROMIUM, GO, POPPLER, SHELLCHECK, SSH, SUDO, UNIT } from './packages.ts';
+import { recordSuite } from './record.ts';
 import { countCommands, type Suite, tool } from './suite.ts';
 import { unitSuite } from './unit.ts';
 
-/** With the book on a machine beside it. */
-const LAB_MINUTES = 8;
-
-/** The book's image on an emulated PC: ten minutes and more for each firmware. */
-const FIRMWARE = 'lab/firmware.test.ts';
-
-/** Files that have tests which are too slow for every day. */
-const SLOW = [
-  'software/**/reproducible.test.ts',
-  'software/debian-files.test.ts',
-  'components/site/static-site.test.ts',
-  'runner/run/killed.test.ts',
-  'lab/qemu.test.ts',
-  FIRMWARE,
-];
-
-/** Machines that start from the network: an emulated PC with each firmware, and one that nobody has described. */
-const NETWORK = ['lab/pxe.test.ts', 'lab/welcome.test.ts'];
-const NETWORK_MINUTES = 50;
-
-/** How long they take. */
-const SLOW_MINUTES = 32;
-
-/** Made with crane and the registry, which the headless suite builds where they are not built yet. */
-const CONTAINER_IMAGES = 'software/image.test.ts';
-
 export const SUITES: Suite[] = [
-  labBuildSuite,
-  labBookSuite,
+  {
+    name: 'style',
+    scope: 'quick',
+    about: 'Biome: lint and format',
+    run: context => countCommands([[tool('biome'), ['check', '.']]], context),
+  },
+  {
+    name: 'book',
+    scope: 'quick',
+    about: 'kfs lint: every chapter',
+    needs: [SHELLCHECK],
+    run: context => countCommands([[join(CHECKOUT, 'kfs'), ['lint']]], context),
+  },
+  recordSuite,
   {
     name: 'types',
+    scope: 'quick',
     about: 'TypeScript: the runner without DOM, the page without Node, the site',
     run: context =>
       countCommands(
@@ -64,46 +50,73 @@ export const SUITES: Suite[] = [
         context,
       ),
   },
-  {
-    name: 'style',
-    about: 'Biome: lint and format',
-    run: context => countCommands([[tool('biome'), ['check', '.']]], context),
-  },
-  {
-    name: 'book',
-    about: 'kfs lint: every chapter',
-    run: context => countCommands([[join(CHECKOUT, 'kfs'), ['lint']]], context),
-  },
-  unitSuite('unit', 'the tests beside the code', [
-    'base/**/*.test.ts',
-    'runner/**/*.test.ts',
-    'components/**/*.test.ts',
-    'software/**/*.test.ts',
-    'e2e/*/**/*.test.ts',
-    `!${CONTAINER_IMAGES}`,
-  ]),
   browserSuite,
-  unitSuite('installed', 'installed by npm, packed and from git, outside the checkout', ['e2e/*.test.ts']),
+  firstPagesSuite,
   unitSuite(
-    'lab',
-    'the lab: network, machines, power, save and restore',
-    ['lab/**/*.test.ts', ...[FIRMWARE, ...NETWORK].map(file => `!${file}`)],
-    { minutes: LAB_MINUTES },
+    {
+      name: 'unit',
+      scope: 'quick',
+      about: 'the tests beside the code that need no lab and no builder',
+      needs: UNIT,
+    },
+    FILES.unit,
   ),
-  // Where nothing is built yet, it waits for the software that the book beside it builds.
+
+  labBuildSuite,
+  labEtcdSuite,
+  unitSuite(
+    { name: 'builder', scope: 'lab', about: 'the builder, and the stick that it makes' },
+    FILES.builder,
+  ),
+  unitSuite(
+    { name: 'images', scope: 'lab', about: 'images of containers: the same bytes give the same image' },
+    FILES.images,
+  ),
+  unitSuite(
+    {
+      name: 'host',
+      scope: 'lab',
+      about: "tests with the host's apt, sudo, and Go",
+      needs: [...SSH, SUDO, GO],
+    },
+    FILES.host,
+  ),
+  unitSuite(
+    { name: 'installed', scope: 'lab', about: 'installed by npm, packed and from git, outside the checkout' },
+    FILES.installed,
+  ),
+  unitSuite(
+    { name: 'site', scope: 'lab', about: 'the static site and the PDF', needs: [CHROMIUM, POPPLER] },
+    FILES.site,
+  ),
+  unitSuite(
+    { name: 'lab', scope: 'lab', minutes: 8, about: 'the lab: network, machines, power, save and restore' },
+    FILES.lab,
+  ),
+
+  labBookSuite,
   headlessSuite,
-  unitSuite('images', 'images of containers: the same bytes give the same image', [CONTAINER_IMAGES]),
-  faultsSuite,
+
   unitSuite(
-    'slow',
-    'what is built twice comes out the same; every page, and many kills; the image on a PC, from its firmware on',
-    SLOW,
-    { full: true, minutes: SLOW_MINUTES },
+    {
+      name: 'slow',
+      scope: 'full',
+      minutes: 32,
+      needs: [CHROMIUM],
+      about:
+        'what is built twice comes out the same; every page, and many kills; the image on a PC, from its firmware on',
+    },
+    FILES.slow,
   ),
-  unitSuite('network', 'machines start and are installed from the network', NETWORK, {
-    full: true,
-    minutes: NETWORK_MINUTES,
-  }),
+  unitSuite(
+    {
+      name: 'network',
+      scope: 'full',
+      minutes: 50,
+      about: 'machines start and are installed from the network',
+    },
+    FILES.network,
+  ),
   machinesSuite,
   threeSuite,
   byHandSuite,

@@ -12,7 +12,12 @@ test('a lab and a file that a test has left are gone', { skip: noLab, timeout: 6
     const state = mkdtempSync(join(environment.TMPDIR!, 'left-'));
     writeFileSync(join(state, 'file'), '');
     assert.equal(
-      await runCommand('./kfs', ['--state', state, 'lab', 'up', '--no-power'], signal, environment),
+      await runCommand(
+        './kfs',
+        ['--state', state, 'lab', 'up', '--closed', '--no-power'],
+        signal,
+        environment,
+      ),
       0,
     );
     assert.ok(existsSync(environment.TMPDIR!));

@@ -3,13 +3,15 @@
  * runner is killed, or its ssh connection, or the machine loses its power; then the same chapter is run again.
  */
 import { randomInt } from 'node:crypto';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { duration } from '../../base/duration.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { type BookLab, inBookLab } from '../book/book-lab.ts';
-import { type Counts, nothingMatches, type Suite, type SuiteContext } from '../harness/suite.ts';
+import { type Counts, failure, type Suite, type SuiteContext } from '../harness/suite.ts';
 import { disturb } from './disturb.ts';
 import { difference, fingerprint } from './fingerprint.ts';
 import { chooseDisturbances, type Disturbance, randomFrom } from './places.ts';
@@ -19,18 +21,25 @@ import { within } from './within.ts';
 const BEFORE = 'one-machine/roots-of-trust';
 const PART = 'one-machine';
 const PLACES = Number(process.env.KFS_PLACES ?? 10);
-/** A place, both of its runs, that has not ended by then has failed; where less time is left no new one is begun. */
+/** A place, both of its runs, that has not ended by then has failed. */
 const PLACE_LIMIT_MINUTES = 12;
 /** Most steps are shorter. */
 const LONG_STEP_MS = 4000;
 const SAVE = 'begin';
+/** From the names of their files, because compiling the book would delay every `kfs test`. */
+const CHAPTERS = readdirSync(join(CHECKOUT, 'content', 'docs', PART)).flatMap(file => {
+  const slug = /^\d\d-(.*)\.mdx$/.exec(file)?.[1];
+  return slug ? [`${PART}/${slug}`] : [];
+});
 
 const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
 export const killedSuite: Suite = {
   name: 'killed',
-  full: true,
+  scope: 'full',
   about: 'the book, disturbed at ten random moments, goes on to the same end',
+  minutes: 120,
+  matches: filter => CHAPTERS.some(chapter => isAsked(filter)({ chapter })),
   run: inBookLab('killed', (lab, context) => {
     const seed = Number(process.env.KFS_SEED ?? randomInt(2 ** 31));
     say(`seed ${seed}: KFS_SEED=${seed} brings about the same places`);
@@ -47,20 +56,16 @@ function chaptersOnMachine({ chapters }: Manifest): string[] {
 /** `--only ceph,node`: of the places that the seed brings about, those of these chapters. */
 const isAsked =
   (filter = '') =>
-  ({ chapter }: Disturbance): boolean =>
+  ({ chapter }: Pick<Disturbance, 'chapter'>): boolean =>
     filter.split(',').some(text => chapter.includes(text));
 
-async function disturbed(
-  lab: BookLab,
-  seed: number,
-  { filter, signal, fits }: SuiteContext,
-): Promise<Counts> {
+async function disturbed(lab: BookLab, seed: number, { filter, signal }: SuiteContext): Promise<Counts> {
   const manifest = await compileBook(CHECKOUT);
   const chapters = chaptersOnMachine(manifest);
   const places = chooseDisturbances(PLACES, chapters, randomFrom(seed)).filter(isAsked(filter));
-  if (filter && places.length === 0) return nothingMatches(filter);
+  if (filter && places.length === 0)
+    return failure(`seed ${seed} has no place in ${filter}. Run it again for another seed`);
   const counts: Counts = { passed: 0, failed: 0, skipped: 0 };
-  let late = 0;
   await expectGood(lab.begin(), 'the beginning');
   await expectGood(lab.upTo(BEFORE), 'the chapters of the workstation');
   for (const chapter of chapters) {
@@ -81,16 +86,11 @@ async function disturbed(
     say(`${chapter} takes ${duration(Date.now() - from)} undisturbed`);
     for (const place of here) {
       if (signal.aborted) return counts;
-      if (!fits(PLACE_LIMIT_MINUTES)) {
-        late++;
-        continue;
-      }
       const outcome = await tryPlace(lab, manifest, place, print, isFirst);
       if (!signal.aborted) counts[outcome]++;
     }
   }
-  if (late > 0) say(`${late} places were not tried: they would not end in time`);
-  return { ...counts, skipped: counts.skipped + late };
+  return counts;
 }
 
 async function expectGood(ended: Promise<{ status: number; output: string }>, what: string): Promise<void> {

@@ -3,7 +3,7 @@
 import { duration } from '../../base/duration.ts';
 import { type BookLab, type Ended, inBookLab } from '../book/book-lab.ts';
 import { holds } from '../book/trial.ts';
-import { type Counts, nothingMatches, type Suite } from '../harness/suite.ts';
+import type { Counts, Suite } from '../harness/suite.ts';
 import { MISTAKES } from './all.ts';
 import { type Mistake, tryMistake } from './mistake.ts';
 
@@ -11,15 +11,11 @@ const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
 export const mistakesSuite: Suite = {
   name: 'mistakes',
-  full: true,
+  scope: 'full',
   minutes: 35,
   about: 'what readers do wrong gives a message, and the table "What can go wrong" has the cure',
-  run: async context => {
-    const chosen = MISTAKES.filter(isAsked(context.filter));
-    return chosen.length > 0
-      ? inBookLab('mistakes', (lab, { signal }) => all(lab, chosen, signal))(context)
-      : nothingMatches(context.filter ?? '');
-  },
+  matches: filter => MISTAKES.some(isAsked(filter)),
+  run: inBookLab('mistakes', (lab, { filter, signal }) => all(lab, MISTAKES.filter(isAsked(filter)), signal)),
 };
 
 /** `--only etcd`: of the chapter, or with this in the title. */

@@ -10,7 +10,7 @@ import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { type BookLab, type Ended, inBookLab } from '../book/book-lab.ts';
 import { holds } from '../book/trial.ts';
-import type { Counts, Suite, SuiteContext } from '../harness/suite.ts';
+import { type Counts, failure, type Suite, type SuiteContext } from '../harness/suite.ts';
 import { cacheIsFreed } from './cache.ts';
 import { DISK, EDITION, isHere, writeBook } from './edition.ts';
 import { differences, lookAt, putIn, storeImage } from './mine.ts';
@@ -25,14 +25,15 @@ const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
 export const upgradedSuite: Suite = {
   name: 'upgraded',
-  full: true,
+  scope: 'full',
   minutes: 100,
   about:
     'a cluster that an earlier edition of the book has built comes along, with its data, and grows to three machines',
   run: async context => {
     if (isHere()) return inBookLab('upgraded', comesAlong)(context);
-    say(`skipped: this checkout lacks the commit ${EDITION} (get it with: git fetch --unshallow)`);
-    return { passed: 0, failed: 0, skipped: 1 };
+    return failure(
+      `didn't run: this checkout lacks the commit ${EDITION} (get it with: git fetch --unshallow)`,
+    );
   },
 };
 
@@ -55,7 +56,7 @@ async function comesAlong(lab: BookLab, { signal }: SuiteContext): Promise<Count
   await test('everything that was in the cluster is there', async () =>
     differences(before, await lookAt(lab)));
   await test('a second run changes nothing', async () =>
-    failure(await lab.kfs('run', '--twice', '--to', await lastStep())));
+    outputIfFailed(await lab.kfs('run', '--twice', '--to', await lastStep())));
   await test('two more machines join', async () => grow(lab));
   await test('everything is there on three machines', async () => differences(before, await lookAt(lab)));
   await test('a new machine stores an image', async () => {
@@ -63,8 +64,8 @@ async function comesAlong(lab: BookLab, { signal }: SuiteContext): Promise<Count
     return [];
   });
   await test('a second run changes nothing on three machines', async () =>
-    failure(await lab.kfs('run', '--twice', '--to', GROWN)));
-  await test('three machines meet the CIS benchmark', async () => failure(await lab.kfs('cis')));
+    outputIfFailed(await lab.kfs('run', '--twice', '--to', GROWN)));
+  await test('three machines meet the CIS benchmark', async () => outputIfFailed(await lab.kfs('cis')));
   await test('cached files are freed before the kubelet ends pods for them', () => cacheIsFreed(lab));
   return counts;
 }
@@ -72,11 +73,11 @@ async function comesAlong(lab: BookLab, { signal }: SuiteContext): Promise<Count
 async function grow(lab: BookLab): Promise<string[]> {
   const orders = [
     ['plan', 'add', '2'],
-    ['lab', 'up', '--no-power'],
+    ['lab', 'up', '--closed', '--no-power'],
     ['run', '--to', GROWN, '--destroy', 'n2', 'n3'],
   ];
   for (const order of orders) {
-    const failed = failure(await lab.kfs(...order));
+    const failed = outputIfFailed(await lab.kfs(...order));
     if (failed.length > 0) return failed;
   }
   return [];
@@ -89,7 +90,7 @@ async function buildBefore(lab: BookLab): Promise<void> {
   try {
     writeBook(book);
     const last = await lastStep(book);
-    orThrow(await lab.kfs('lab', 'up', '--no-power', '--disk', DISK));
+    orThrow(await lab.kfs('lab', 'up', '--closed', '--no-power', '--disk', DISK));
     orThrow(await lab.kfs('--book', book, 'run', '--to', 'plan'));
     orThrow(await lab.kfs('--book', book, 'run', '--from', 'plan-show', '--to', last, '--destroy', 'n1'));
   } finally {
@@ -103,7 +104,7 @@ async function lastStep(book = CHECKOUT): Promise<string> {
   return chapters.find(({ slug }) => slug === END)!.steps.at(-1)!;
 }
 
-const failure = ({ status, output }: Ended): string[] => (status === 0 ? [] : [output]);
+const outputIfFailed = ({ status, output }: Ended): string[] => (status === 0 ? [] : [output]);
 
 function orThrow(ended: Ended): void {
   if (ended.status !== 0) throw new Error(`the earlier edition fails:\n${ended.output}`);

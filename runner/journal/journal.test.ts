@@ -187,8 +187,8 @@ test('a state directory that is a file is refused with what to do', t => {
 
 /** Why no small file system can be mounted here, or false. */
 const cannotMount = (() => {
-  const tried = spawnSync('unshare', ['--mount', 'mount', '-t', 'tmpfs', 'none', '/mnt']);
-  return tried.status === 0 ? false : 'no file system can be mounted here (needs root and unshare)';
+  const tried = spawnSync('unshare', ['--map-root-user', '--mount', 'mount', '-t', 'tmpfs', 'none', '/mnt']);
+  return tried.status === 0 ? false : 'no file system can be mounted here (needs user namespaces)';
 })();
 
 /** Runs `script` with `$1` = a directory that is a file system of its own. */
@@ -198,9 +198,13 @@ function onOwnFileSystem(t: TestContext, size: string, script: string): string {
   const file = join(dir, 'script.mts');
   writeFileSync(file, `${IMPORTS}${script}`);
   const command = `mount -t tmpfs -o size=${size} none "$1/fs" && exec "$2" "$1/script.mts" "$1/fs"`;
-  return execFileSync('unshare', ['--mount', 'sh', '-c', command, 'sh', dir, process.execPath], {
-    encoding: 'utf8',
-  });
+  return execFileSync(
+    'unshare',
+    ['--map-root-user', '--mount', 'sh', '-c', command, 'sh', dir, process.execPath],
+    {
+      encoding: 'utf8',
+    },
+  );
 }
 
 const IMPORTS = `

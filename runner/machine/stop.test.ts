@@ -1,11 +1,8 @@
 import assert from 'node:assert/strict';
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { it } from 'node:test';
 import { job, onEachHost, Recorder } from './testing/hosts.ts';
 import { eventually } from './testing/sshd.ts';
-
-const noSudo =
-  spawnSync('sudo', ['-n', 'true']).status === 0 ? false : 'sudo is missing here, or wants a password';
 
 /** Processes whose command line is exactly this. */
 const running = (command: string): number =>
@@ -56,14 +53,6 @@ onEachHost('stopping a job on', on => {
       const { ending } = await stopped(script, force);
       assert.equal(ending.how, 'stopped');
       await eventually(() => running(command) + running(orphan) === 0);
-    });
-
-    it(`reaches \`sudo sleep\`${force ? ', with force' : ''}`, { skip: noSudo }, async () => {
-      const command = `sleep ${++seconds}`;
-      const script = `sudo ${command} & until pgrep -fx '${command}' >/dev/null; do sleep 0.02; done; echo ready; wait`;
-      const { ending } = await stopped(script, force);
-      assert.equal(ending.how, 'stopped');
-      await eventually(() => running(command) === 0);
     });
   }
 
@@ -135,7 +124,3 @@ onEachHost('stopping a job on', on => {
     assert.deepEqual(await on.host.machine().follow(it.id, 0, () => {}), ending);
   });
 });
-
-it.skip(
-  "reaches root's orphan in a session of its own, by the cgroup of the systemd unit: systemd is not PID 1 here",
-);

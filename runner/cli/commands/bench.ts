@@ -1,7 +1,6 @@
 /** `kfs bench`, which is `npm run bench`: each benchmark prints ratios against a peer run in the same minute. */
 import { globSync } from 'node:fs';
 import type { Command } from 'commander';
-import { runCommand, tool } from '../../../e2e/harness/suite.ts';
 import { CHECKOUT } from '../../state.ts';
 import { paint } from '../context.ts';
 import { EXIT } from '../exit.ts';
@@ -13,6 +12,7 @@ export function register(program: Command): void {
     .description('run the benchmarks (npm run bench)')
     .argument('[name...]', 'only benchmarks whose path contains one of these texts')
     .action(async (names: string[]) => {
+      const { runCommand, tool } = await import('../../../e2e/harness/suite.ts');
       const signal = interruptible();
       let failed = 0;
       for (const file of benchmarks(names)) {

@@ -1,8 +1,15 @@
 /** `kfs record accept FILE`: makes a recorded run the one that the pages show. */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+
 import type { Command } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
+import { readJson } from '../../../base/json-file.ts';
+import {
+  bookRecordFile,
+  isRecorded,
+  mergeRecords,
+  readBookRecord,
+  writeBookRecord,
+} from '../../publish/book-record.ts';
 import { describeHost, type RunRecord, recordOfJournal, recordSchema } from '../../publish/record-file.ts';
 import { type Globals, globals } from '../context.ts';
 import { reportFile } from '../terminal/report-file.ts';
@@ -17,6 +24,10 @@ host on which the step ran. To show a new record in the pages:
 
 Then commit content/record.json. Steps that are missing in FILE keep their older
 record. Steps that the book no longer has are removed from content/record.json.
+
+npm test fails while a step has no record of its present text and check, unless
+the step is marked notrun. npm run test:book writes a record of the book on one
+machine to test-results/lab-book/record.json.
 
 The slow suites of kfs test also write figures, such as the time until a new
 machine is ready. Accept their files in the same way.`;
@@ -66,58 +77,34 @@ async function write(file: string, context: Globals): Promise<void> {
 }
 
 async function accept(file: string, book: string): Promise<void> {
-  const target = join(book, 'content', 'record.json');
+  const target = bookRecordFile(book);
   const { compileBook } = await import('../../book/compile.ts');
   const manifest = await compileBook(book);
   const fresh = readRecord(file);
-  const older = tryRead(target);
-  const steps: RunRecord['steps'] = {};
-  let taken = 0;
-  for (const step of manifest.steps) {
-    const isTaken = fresh.steps[step.id]?.digest === step.digest;
-    const entry = entryOf(isTaken ? fresh : older, step.id);
-    if (entry) steps[step.id] = entry;
-    if (isTaken) taken++;
-  }
-  const { unit } = older ?? {};
-  const figures = (older?.figures ?? fresh.figures) && { ...older?.figures, ...fresh.figures };
-  writeRecord(target, { ...older, ...fresh, ...(unit && { unit }), ...(figures && { figures }), steps });
+  writeBookRecord(book, mergeRecords(manifest, readBookRecord(book), fresh));
+  const taken = manifest.steps.filter(step => isRecorded(step, fresh)).length;
   process.stdout.write(`${taken} of ${manifest.steps.length} steps recorded in ${target}\n`);
   if (fresh.figures) process.stdout.write(`new figures: ${Object.keys(fresh.figures).join(', ')}\n`);
 }
 
-/** With its own date and host: those of the file's head become another run's. */
-function entryOf(record: RunRecord | undefined, step: string): RunRecord['steps'][string] | undefined {
-  const entry = record?.steps[step];
-  return entry && { recordedAt: record.recordedAt, host: record.host, ...entry };
-}
-
 /** From the compiler's cache of nothing, so that it is the same work each time; the modules are there already. */
 async function measureUnit(book: string): Promise<void> {
-  const target = join(book, 'content', 'record.json');
+  const target = bookRecordFile(book);
   const older = readRecord(target);
   const { etcdBuildTime } = await import('../../../software/etcd-time.ts');
   const ms = await etcdBuildTime();
-  writeRecord(target, { ...older, unit: { ms, host: describeHost() } });
+  writeBookRecord(book, { ...older, unit: { ms, host: describeHost() } });
   process.stdout.write(`one etcd build took ${(ms / 1000).toFixed(1)} s (written to ${target})\n`);
 }
 
-const writeRecord = (file: string, { steps, ...head }: RunRecord): void =>
-  writeFileSync(file, `${JSON.stringify({ ...head, steps }, null, 1)}\n`);
-
 function readRecord(file: string): RunRecord {
+  const next = 'name a file written by `kfs run --record` or `kfs record write`';
+  let cause: unknown;
   try {
-    return recordSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
-  } catch (cause) {
-    const next = 'name a file written by `kfs run --record` or `kfs record write`';
-    throw new KfsError('usage', `${file} isn't the record of a run`, { cause, next });
+    const record = readJson(file, recordSchema, next);
+    if (record) return record;
+  } catch (error) {
+    cause = error;
   }
-}
-
-function tryRead(file: string): RunRecord | undefined {
-  try {
-    return readRecord(file);
-  } catch {
-    return undefined;
-  }
+  throw new KfsError('usage', `${file} isn't the record of a run`, { cause, next });
 }

@@ -1,0 +1,44 @@
+/** Sorts the `*.test.ts` files by what they need. A file that isn't named here and needs no lab is a quick one. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { CHECKOUT } from '../../runner/state.ts';
+import { testFiles } from './unit.ts';
+
+const NAMED = {
+  builder: ['software/builder/builder.test.ts', 'software/os-image/stick.test.ts'],
+  images: ['software/image.test.ts'],
+  host: ['runner/pki/go.test.ts', 'runner/machine/sudo.test.ts', 'base/host-packages.test.ts'],
+  site: ['components/site/static-site.test.ts', 'runner/publish/pdf/print.test.ts'],
+  installed: ['e2e/installed.test.ts'],
+  slow: [
+    'software/reproducible.test.ts',
+    'software/os-image/reproducible.test.ts',
+    'software/debian-files.test.ts',
+    'lab/firmware.test.ts',
+  ],
+  network: ['lab/pxe.test.ts', 'lab/welcome.test.ts'],
+};
+
+/** These belong to other suites, and do more with `KFS_FULL`. */
+const LONGER_IN_FULL = [
+  'components/site/static-site.test.ts',
+  'runner/run/killed.test.ts',
+  'lab/qemu.test.ts',
+];
+
+const others = testFiles([
+  '{base,runner,components,software,lab,e2e}/**/*.test.ts',
+  ...Object.values(NAMED)
+    .flat()
+    .map(file => `!${file}`),
+]);
+
+/** A test that needs a lab says so with `skip: noLab`. */
+const lab = others.filter(file => /\bnoLab\b/.test(readFileSync(join(CHECKOUT, file), 'utf8')));
+
+export const FILES = {
+  ...NAMED,
+  lab,
+  unit: others.filter(file => !lab.includes(file)),
+  slow: [...NAMED.slow, ...LONGER_IN_FULL],
+};

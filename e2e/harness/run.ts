@@ -1,0 +1,80 @@
+/** Runs suites in their order, after installing what they need. */
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { formatError } from '../../base/errors.ts';
+import { ensurePackages } from '../../base/host-packages.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+import { beginBeside } from './beside.ts';
+import { cleanCommit, isLong, LAST_PASSED, notePassed } from './last-passed.ts';
+import { WORKSTATION } from './packages.ts';
+import { runSuite, type SuiteResult } from './run-suite.ts';
+import { failure, outputFolder, type Suite } from './suite.ts';
+
+export interface RunOptions {
+  full?: boolean;
+  fresh?: boolean;
+  keep?: boolean;
+  /** Minutes. */
+  within?: number;
+  only?: string;
+}
+
+const say = (text: string): void => void process.stdout.write(`${text}\n`);
+
+export async function runSuites(
+  suites: Suite[],
+  options: RunOptions,
+  signal: AbortSignal,
+): Promise<SuiteResult[]> {
+  const deadline = Date.now() + (options.within ?? Infinity) * 60_000;
+  const packages = new Set([...WORKSTATION, ...suites.flatMap(({ needs = [] }) => needs)]);
+  await ensurePackages([...packages], say).catch(error => say(formatError(error)));
+  const results: SuiteResult[] = [];
+  // Scopes don't overlap, because the time limits of one weren't chosen for the load of another.
+  for (const scope of Map.groupBy(suites, suite => suite.scope).values()) {
+    const beside: (() => Promise<SuiteResult>)[] = [];
+    for (const suite of scope) {
+      if (signal.aborted) break;
+      if (suite.beside && suite !== scope.at(-1) && availableParallelism() > 1 && Date.now() < deadline)
+        beside.push(runBeside(suite, options, deadline, signal));
+      else results.push(await runHere(suite, options, deadline, signal));
+    }
+    for (const finish of beside) results.push(await finish());
+  }
+  return results;
+}
+
+async function runHere(
+  suite: Suite,
+  options: RunOptions,
+  deadline: number,
+  signal: AbortSignal,
+): Promise<SuiteResult> {
+  const { only: filter, full, fresh, keep } = options;
+  const commit = isLong(suite) && filter === undefined ? await cleanCommit(CHECKOUT) : undefined;
+  const context = { output: outputFolder(suite.name), signal, filter, full, fresh: fresh || full, keep };
+  const result = await runSuite(suite, context, deadline);
+  if (result.failed === 0 && !signal.aborted && (await notePassed(CHECKOUT, suite.name, commit)))
+    say(`\n${suite.name} has passed at ${commit}. Commit ${LAST_PASSED}, which says so.`);
+  return result;
+}
+
+/** Starts a suite in a process of its own. The function that is returned prints its output and waits for its result. */
+function runBeside(
+  { name }: Suite,
+  options: RunOptions,
+  deadline: number,
+  signal: AbortSignal,
+): () => Promise<SuiteResult> {
+  const log = join(CHECKOUT, 'test-results', `${name}.log`);
+  const left = Math.ceil((deadline - Date.now()) / 60_000);
+  const args = [
+    ...(Number.isFinite(left) ? ['--within', String(left)] : []),
+    ...(options.only ? ['--only', options.only] : []),
+    ...(['full', 'fresh', 'keep'] as const).filter(flag => options[flag]).map(flag => `--${flag}`),
+  ];
+  say(`\n── ${name}  runs beside the other suites. Its output is in ${log} and will appear here later.`);
+  const suite = beginBeside<SuiteResult[]>(['test', name, ...args], log, signal);
+  return async () =>
+    (await suite.finish())?.[0] ?? { name, durationMs: 0, ...failure(`ended without a result. Read ${log}`) };
+}

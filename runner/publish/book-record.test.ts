@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { compileBook } from '../book/compile.ts';
+import { bookFolder } from '../book/testing/books.ts';
+import { openDesk } from '../run/testing/desk.ts';
+import { readBookRecord, unrecordedSteps } from './book-record.ts';
+import { buildRecord } from './record-file.ts';
+
+test('a step is unrecorded until its present text and check have passed, unless it is marked as not run', async t => {
+  const block = (words: string, text: string) => `\`\`\`sh ${words}\n${text}\n\`\`\`\n`;
+  const book = (text: string, check: string, mark = '') => {
+    const page = [
+      '---\ntitle: T\n---',
+      block(`step="a" on="workstation" ${mark}`, text),
+      block('check="a"', check),
+    ];
+    return compileBook(bookFolder(t, { 'content/docs/1/1-one.mdx': page.join('\n') }));
+  };
+  const desk = await openDesk(t, { manifest: await book('false', 'test -e a') });
+  const record = buildRecord(desk.runner);
+  desk.runner.subscribe(record.event);
+  const unrecorded = async (...words: Parameters<typeof book>) =>
+    unrecordedSteps(await book(...words), record.end()).length;
+  await desk.run('a');
+  assert.equal(await unrecorded('false', 'test -e a'), 1);
+  desk.runner.setManifest(await book('touch a', 'test -e a'));
+  await desk.run('a');
+  await desk.event('run.finished', ({ outcome }) => outcome === 'done');
+  assert.equal(await unrecorded('touch a', 'test -e a'), 0);
+  assert.equal(await unrecorded('touch a b', 'test -e a'), 1);
+  assert.equal(await unrecorded('touch a', 'test -f a'), 1);
+  assert.equal(await unrecorded('touch a b', 'test -e a', 'notrun'), 0);
+});
+
+test('a damaged record is named instead of being taken for an empty one, which would be overwritten', t => {
+  const book = bookFolder(t, { 'content/record.json': '<<<<<<< HEAD' });
+  assert.throws(() => readBookRecord(book), /record\.json can't be read/);
+});

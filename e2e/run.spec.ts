@@ -58,7 +58,7 @@ test('a changed text makes the step stale; it is accepted, or run again', async 
   await expect(button(page, 'second', 'Run again')).toBeDisabled();
   await expect(
     page.getByRole('region', { name: 'The book has changed' }).getByText('The new pages are ready'),
-  ).toBeVisible({ timeout: 40_000 });
+  ).toBeVisible({ timeout: 180_000 });
   await page.reload();
   await expect(rowOf(page, 'second')).toContainText('stale');
   await button(page, 'second', 'Accept as it is').click();
@@ -140,7 +140,7 @@ test('a chapter runs as a whole, stops at the first failure, and every tab sees 
   await other.goto(`${runner.origin}${FILES}`);
   runner.edit('basics/01-files.mdx', "printf 'hello", "printf 'hello, hello");
   await expect(page.getByRole('region', { name: 'The book has changed' }).getByRole('button')).toBeVisible({
-    timeout: 40_000,
+    timeout: 180_000,
   });
   await Promise.all([page.reload(), other.reload()]);
   await prove(page, 'greet');

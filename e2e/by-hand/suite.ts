@@ -34,12 +34,13 @@ async function readBook(reader: Reader, planFile: string, signal: AbortSignal): 
   const oneMachine = steps.slice(0, steps.indexOf(scaleOut[0]!));
   const take = (turns: Turn[]) => inTurn(turns.map(turn => () => takeTurn(reader, turn, signal)));
 
-  await reader.changePlan(commands('Start the lab'));
+  const startLab = commands('Start the lab').replaceAll('lab up', 'lab up --closed');
+  await reader.changePlan(startLab);
   const one = loadPlan(planFile);
   return inTurn([
     () => take(turnsOf(oneMachine, one)),
     async () => {
-      await reader.changePlan(`./kfs plan add 2\n${commands('Start the lab')}`);
+      await reader.changePlan(`./kfs plan add 2\n${startLab}`);
       const three = loadPlan(planFile);
       return take([...turnsAfterAdding(oneMachine, one, three), ...turnsOf(scaleOut, three)]);
     },

@@ -8,7 +8,11 @@ const NAMED = {
   builder: ['software/builder/builder.test.ts', 'software/os-image/stick.test.ts'],
   images: ['software/image.test.ts'],
   host: ['runner/pki/go.test.ts', 'runner/machine/sudo.test.ts', 'base/host-packages.test.ts'],
-  site: ['components/site/static-site.test.ts', 'runner/publish/pdf/print.test.ts'],
+  site: [
+    'components/site/static-site.test.ts',
+    'runner/publish/pdf/print.test.ts',
+    'runner/cli/commands/build.test.ts',
+  ],
   installed: ['e2e/installed.test.ts'],
   slow: [
     'software/reproducible.test.ts',

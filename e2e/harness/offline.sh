@@ -12,6 +12,7 @@ table ip offline {
   chain output {
     type filter hook output priority 0;
     ip daddr 127.0.0.0/8 accept
+    icmp type destination-unreachable accept
     th dport != 53 add @strays { ip daddr . th dport }
     reject
   }

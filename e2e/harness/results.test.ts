@@ -53,7 +53,7 @@ test('a file that has left something open is named when the runner is stopped', 
     t,
     "setTimeout(() => {}, 120_000); (await import('node:fs')).writeFileSync('begun', '');",
   );
-  await eventually(() => existsSync(join(cwd, 'begun')), 120_000);
+  await eventually(() => existsSync(join(cwd, 'begun')));
   runner.kill();
   assert.equal((await results).failures?.[0], "a.test.mjs: didn't end");
 });

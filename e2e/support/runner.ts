@@ -9,6 +9,7 @@ import {
   mkdtempSync,
   readFileSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
@@ -37,10 +38,17 @@ export class BookRunner {
     cpSync(join(CHECKOUT, 'e2e', 'fixtures', book), this.book, { recursive: true });
   }
 
-  /** `machines` are made of as many sshds on loopback. `book` is a folder of e2e/fixtures. */
-  static async start({ machines = [] as string[], book = 'small' } = {}): Promise<BookRunner> {
+  /**
+   * `machines` are made of as many sshds on loopback. `book` is a folder of e2e/fixtures. Runners with the same
+   * folder `sites` build a book's pages only once.
+   */
+  static async start({ machines = [] as string[], book = 'small', sites = '' } = {}): Promise<BookRunner> {
     const runner = new BookRunner(book);
     try {
+      if (sites) {
+        for (const folder of [sites, runner.state]) mkdirSync(folder, { recursive: true });
+        symlinkSync(sites, join(runner.state, 'site'));
+      }
       if (machines.length > 0) await runner.#makeMachines(machines);
       await runner.up();
       return runner;

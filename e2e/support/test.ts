@@ -1,4 +1,5 @@
 /** Playwright's `test` with what every spec needs: a runner for the file, and a page that may not err silently. */
+import { join } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import { test as base, expect, type Page } from '@playwright/test';
 import { BookRunner } from './runner.ts';
@@ -19,8 +20,8 @@ export const test = base.extend<{ complaints: string[] }, Options & { runner: Bo
   machines: [[], { scope: 'worker', option: true }],
   book: ['small', { scope: 'worker', option: true }],
   runner: [
-    async ({ machines, book }, use) => {
-      const runner = await BookRunner.start({ machines, book });
+    async ({ machines, book }, use, { project }) => {
+      const runner = await BookRunner.start({ machines, book, sites: join(project.outputDir, 'sites') });
       await use(runner);
       await runner.stop();
     },

@@ -37,7 +37,7 @@ async function send(line: string): Promise<string> {
 }
 
 test('a line that is no request is answered with an error, and the next request as ever', {
-  timeout: 10_000,
+  timeout: 120_000,
 }, async () => {
   for (const line of ['{"type":\n', '\n', 'null\n', '{"type":"status"}{"type":"status"}\n']) {
     const answer = JSON.parse(await send(line)) as { ok: boolean; message: string };

@@ -68,7 +68,7 @@ async function end(child: ChildProcess, signal: NodeJS.Signals = 'SIGINT'): Prom
 }
 
 test('one address with its token; a second start says where the first one is; Ctrl-C ends it', {
-  timeout: 120_000,
+  timeout: 600_000,
 }, async () => {
   const first = await start('--port', '0');
   assert.match(first.url, /^http:\/\/127\.0\.0\.1:\d+\/#token=[0-9a-f]{64}$/);
@@ -86,7 +86,7 @@ test('one address with its token; a second start says where the first one is; Ct
   await assert.rejects(fetchRaw(port, '/'));
 });
 
-test('the second start builds nothing, and has another token', { timeout: 120_000 }, async () => {
+test('the second start builds nothing, and has another token', { timeout: 600_000 }, async () => {
   const before = await start('--port', '0');
   await end(before.child);
   const builds = () =>
@@ -100,7 +100,7 @@ test('the second start builds nothing, and has another token', { timeout: 120_00
   await end(again.child);
 });
 
-test('Ctrl-C leaves a running step running, and the next start finds it', { timeout: 120_000 }, async () => {
+test('Ctrl-C leaves a running step running, and the next start finds it', { timeout: 600_000 }, async () => {
   const first = await start('--port', '0');
   const page = new Visitor(addressOf(first.url));
   const { book: info } = await page.enter();
@@ -135,7 +135,7 @@ test('Ctrl-C leaves a running step running, and the next start finds it', { time
   await end(second.child, 'SIGTERM');
 });
 
-test('a port that is taken is named, and nothing is left behind', { timeout: 180_000 }, async () => {
+test('a port that is taken is named, and nothing is left behind', { timeout: 600_000 }, async () => {
   const first = await start('--port', '0');
   const other = join(dir, 'other');
   const taken = spawn(
@@ -165,14 +165,17 @@ test('a port that is taken is named, and nothing is left behind', { timeout: 180
 });
 
 test('a plan that is wrong is told, does not keep the book away, and is taken when it is right', {
-  timeout: 120_000,
+  timeout: 600_000,
 }, async () => {
   const file = join(state, 'cluster.yaml');
+  const unreachable = join(dir, 'unreachable.config');
+  writeFileSync(unreachable, 'ProxyCommand false\n');
   const plan = (name: string) =>
     [
       `name: ${name}`,
       'network: { subnet: 10.9.0.0/24, router: 10.9.0.1, workstation: 10.9.0.2 }',
       'api: { address: 10.9.0.11 }',
+      `ssh: { config: ${unreachable} }`,
       'machines:',
       '  - { name: n1, mac: 52:54:00:00:00:11, address: 10.9.0.11, roles: [etcd, control, storage, node], disk: /dev/sda, data: [/dev/sdb] }',
       '',

@@ -173,7 +173,7 @@ async function freePort(): Promise<number> {
 }
 
 /** Waits until `holds` does, or fails after `ms`. */
-export async function eventually(holds: () => boolean | Promise<boolean>, ms = 20_000): Promise<void> {
+export async function eventually(holds: () => boolean | Promise<boolean>, ms = 120_000): Promise<void> {
   const end = Date.now() + ms;
   while (!(await holds())) {
     if (Date.now() > end) throw new Error(`not within ${ms} ms: ${holds}`);

@@ -27,7 +27,7 @@ export class Relay {
   /** Waits until `RELAY` runs in this folder. */
   static async in(folder: string): Promise<Relay> {
     const fifo = join(folder, 'output');
-    await eventually(() => existsSync(fifo), 120_000);
+    await eventually(() => existsSync(fifo));
     return new Relay(folder, await open(fifo, 'w'));
   }
 
@@ -38,7 +38,7 @@ export class Relay {
 
   /** Everything that was typed, as soon as it ends with `last`. */
   async typed(last: string): Promise<string> {
-    await eventually(() => this.#read('typed').endsWith(last), 120_000);
+    await eventually(() => this.#read('typed').endsWith(last));
     return this.#read('typed');
   }
 

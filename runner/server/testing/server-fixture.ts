@@ -66,7 +66,7 @@ export async function serverFixture(manifest = BOOK, plan: Plan | null = null) {
         async print(bytes: Buffer | string): Promise<void> {
           printed += Buffer.byteLength(bytes);
           await relay.print(bytes);
-          await eventually(() => runner.transcript(run, 0, 0).total >= printed, 120_000);
+          await eventually(() => runner.transcript(run, 0, 0).total >= printed);
         },
       };
     },

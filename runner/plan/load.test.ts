@@ -313,3 +313,8 @@ test('a machine may take over what another one says', () => {
     ['n1 /dev/vda', 'n2 /dev/vda'],
   );
 });
+
+test('a Markdown fence and CR line endings are named as the cause', () => {
+  assert.match(parsePlan(`\`\`\`yaml\n${ONE}\`\`\`\n`, 'c').issues[0]!.what, /Markdown/);
+  assert.match(parsePlan(ONE.replaceAll('\n', '\r'), 'c').issues[0]!.what, /carriage return/);
+});

@@ -8,7 +8,7 @@ import { PlanError, type PlanIssue, type PlanPath } from './issue.ts';
 import { MAX_BYTES, MAX_MACHINES } from './limits.ts';
 import type { Plan } from './plan.ts';
 import type { Draft } from './rule.ts';
-import { oddBlank } from './saved.ts';
+import { oddBlank, wrongFraming } from './saved.ts';
 import { planSchema, RANGE_DEFAULTS } from './schema.ts';
 import { senseFindings } from './sense.ts';
 import { shapeIssues, valueAt } from './shape.ts';
@@ -84,7 +84,7 @@ export function parsePlan(text: string, file: string): ParsedPlan {
   if (Buffer.byteLength(text) > MAX_BYTES) return { issues: [tooLarge(file)] };
   const source = readSource(text, file);
   const parsed = parseSource(source);
-  const odd = parsed.plan ? undefined : oddBlank(text);
+  const odd = parsed.plan ? undefined : (wrongFraming(text) ?? oddBlank(text));
   // All else that seems to be wrong may follow from it.
   return odd ? { issues: [issueAt(source, odd)] } : parsed;
 }

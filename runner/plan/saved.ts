@@ -25,6 +25,20 @@ export function wrongCoding(text: string): Unseen | undefined {
   return { offset, what: "this character isn't in UTF-8", next };
 }
 
+/** Mistakes in the whole file, for which the YAML parser names only a consequence. */
+export function wrongFraming(text: string): Unseen | undefined {
+  const fence = text.search(/^```/m);
+  if (fence >= 0)
+    return {
+      offset: fence,
+      what: 'this line is Markdown, probably copied with the plan',
+      next: 'delete the lines that begin with ```',
+    };
+  if (!text.includes('\r') || text.includes('\n')) return undefined;
+  const next = 'save the file with Unix line endings (LF) in your editor';
+  return { offset: text.indexOf('\r'), what: 'the lines end with a carriage return (CR) alone', next };
+}
+
 /** The first blank that is none. Asked only when something is wrong: it does no harm within a value. */
 export function oddBlank(text: string): Unseen | undefined {
   const offset = find(text, ODD);

@@ -1,15 +1,14 @@
 /** The Plan page's side here: what the form's edits would make of the file, and writing it. */
-import { existsSync, mkdirSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { existsSync } from 'node:fs';
 import { parse } from 'yaml';
 import { KfsError } from '../../base/errors.ts';
-import { editPlan, planDigest, savePlan } from '../plan/edit.ts';
+import { createPlan, editPlan, planDigest, savePlan } from '../plan/edit.ts';
 import type { PlanIssue } from '../plan/issue.ts';
+import { MAX_ALIASES } from '../plan/limits.ts';
 import { readPlanText } from '../plan/load.ts';
 import { nextMachines } from '../plan/next-machines.ts';
 import type { Plan } from '../plan/plan.ts';
 import { planJsonSchema } from '../plan/schema.ts';
-import { writeWhole } from '../plan/write.ts';
 import type { PlanEdit, PlanProblem, PlanValue, PlanView } from '../protocol/messages.ts';
 import type { Hub } from './hub.ts';
 import { Refused } from './refused.ts';
@@ -67,10 +66,8 @@ export class PlanDesk {
       throw new Refused('plan-changed', `${this.#file} has changed since you opened it.`, next);
     }
     if (problems.length > 0) throw new Refused('plan-invalid', problems[0]!.message, problems[0]!.next);
-    if (digest === '') {
-      mkdirSync(dirname(this.#file), { recursive: true, mode: 0o700 });
-      writeWhole(this.#file, text, 0o600);
-    } else savePlan(this.#file, text, digest);
+    if (digest === '') createPlan(this.#file, text, 0o600);
+    else savePlan(this.#file, text, digest);
     return this.view([]);
   }
 
@@ -101,7 +98,7 @@ const problemOf = ({ path, place, what, next }: PlanIssue): PlanProblem => ({
 /** Leniently: the form shows what can be read of a broken file. */
 function fieldsOf(text: string): PlanView['fields'] {
   try {
-    const data: unknown = parse(text, { merge: true });
+    const data: unknown = parse(text, { merge: true, maxAliasCount: MAX_ALIASES });
     return data && typeof data === 'object' && !Array.isArray(data) ? (data as PlanView['fields']) : {};
   } catch {
     return {};

@@ -47,7 +47,7 @@ const listed = (disks: FoundDisk[]): string =>
 
 /** The same form as a plan demands: whatever else a machine says of itself gets no further. */
 const LINE =
-  /^disk (\/dev(?:\/[A-Za-z0-9_][A-Za-z0-9_.:+@-]{0,99}){1,3}) (\d{1,18}) (\d{1,6}) (empty|used) ([01])$/;
+  /^disk (\/dev(?:\/[A-Za-z0-9_][A-Za-z0-9_.:+@#=-]{0,99}){1,3}) (\d{1,18}) (\d{1,6}) (empty|used) ([01])$/;
 
 /** From the lines that `describe.sh` sends. */
 export const parseDisks = (text: string): FoundDisk[] =>

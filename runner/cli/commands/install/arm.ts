@@ -104,7 +104,11 @@ function registerWelcome(install: Command, context: Context): void {
       if (count === undefined)
         throw new KfsError('usage', `\`${text}\` isn't a number of machines`, { next: 'write 0 to 99' });
       const time = parseDuration(flags.for);
-      if (!time || time > MOST_MS)
+      if (time === null)
+        throw new KfsError('usage', `\`${flags.for}\` isn't a duration`, {
+          next: 'write each number with its unit (s, m, h, or d), such as 90m, 1.5h, or 1h30m',
+        });
+      if (time === 0 || time > MOST_MS)
         throw new KfsError('usage', `\`${flags.for}\` isn't a time up to a day`, { next: 'write --for 1h' });
       await whereThePlanIs(command, where, async () => {
         const welcome = await welcomes(where).begin(count, new Date(Date.now() + time));

@@ -7,6 +7,10 @@ import type { Machine } from './machine.ts';
 import { job, onEachHost, Recorder, runJob } from './testing/hosts.ts';
 import { eventually } from './testing/sshd.ts';
 
+/** A limit for a duration that must leave out the wait for a child. It grows with the delays of a busy host. */
+const withoutWait = (begun: number, waitMs: number): number =>
+  Math.max(waitMs, performance.now() - begun - waitMs);
+
 onEachHost('a job on', on => {
   it('ends with the status of the script, and its length and digest', async () => {
     const { text, bytes, ending } = await runJob(on.machine, 'echo out; echo err >&2; exit 7');
@@ -65,9 +69,10 @@ onEachHost('a job on', on => {
   });
 
   it('keeps what a child writes shortly after the script has ended', async () => {
+    const begun = performance.now();
     const { text, ending } = await runJob(on.machine, '(sleep 0.4; echo late) & echo main');
     assert.equal(text, 'main\nlate\n');
-    assert.ok(ending.how === 'exited' && ending.durationMs < 400, JSON.stringify(ending));
+    assert.ok(ending.how === 'exited' && ending.durationMs < withoutWait(begun, 400), JSON.stringify(ending));
   });
 
   it('keeps what a `tee` in a process substitution still writes', async () => {
@@ -77,10 +82,11 @@ onEachHost('a job on', on => {
 
   it('ends although a child holds the terminal and writes on, and hangs up on it', async () => {
     const script = '(trap "" HUP; while echo again; do sleep 0.01; done) & echo "child $!"; exit 3';
+    const begun = performance.now();
     const { text, ending } = await runJob(on.machine, script);
     const child = Number(/child (\d+)/.exec(text)?.[1]);
     assert.ok(
-      ending.how === 'exited' && ending.status === 3 && ending.durationMs < 1000,
+      ending.how === 'exited' && ending.status === 3 && ending.durationMs < withoutWait(begun, 1000),
       JSON.stringify(ending),
     );
     await eventually(() => !isAlive(child));

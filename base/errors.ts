@@ -16,6 +16,7 @@ export type ErrorCode =
   | 'host-unsupported' // this host lacks something (node, a program, namespaces)
   | 'machine-unreachable'
   | 'machine-locked' // another runner holds the machine
+  | 'machine-unwell' // a turn waits for another machine
   | 'host-key-changed'
   | 'host-key-unknown'
   | 'login-refused'

@@ -2,6 +2,10 @@
 # a chapter whose file does not exist is shown in the outline as not written yet, and nowhere else.
 # `ends` says what holds when the chapter is done; the outline page shows it.
 title: Kubernetes From Scratch
+# The steps that commands run: `kfs install` for a new machine's config, and `kfs plan remove`.
+hooks:
+  config: os-config
+  remove: scale-gone
 parts:
   - slug: before
     title: Before you start
@@ -204,3 +208,4 @@ parts:
       - { slug: glossary, title: Glossary }
       - { slug: cis, title: The CIS benchmark }
       - { slug: shell, title: Shell idioms }
+      - { slug: turns, title: Turns and health tests }

@@ -26,7 +26,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   'runner/state.ts': [],
   'runner/state': ['runner/state.ts', 'lab'],
   'runner/events.ts': ['runner/book'],
-  'runner/book': [],
+  'runner/book': ['runner/plan'],
   'runner/plan': ['runner/near.ts', 'runner/home.ts', 'runner/state.ts'],
   'runner/machine': [],
   'runner/pki/summary.ts': [],
@@ -34,6 +34,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   'runner/cis': ['runner/state.ts', 'runner/plan', 'runner/machine'],
   'runner/journal': ['runner/events.ts', 'runner/state.ts'],
   'runner/run': ENGINE,
+  'runner/control': ENGINE,
   'runner/protocol': ['runner/events.ts', 'runner/book', 'runner/pki/summary.ts'],
   'runner/install': ['runner/state.ts', 'runner/plan', 'software'],
   'runner/lab': [...ENGINE, 'runner/state', 'runner/pki', 'runner/protocol', 'lab', 'software'],
@@ -43,6 +44,7 @@ const MAY_IMPORT: Record<string, string[]> = {
     'runner/state',
     'runner/pki',
     'runner/install',
+    'runner/control',
     'runner/lab',
     'software',
   ],
@@ -52,6 +54,7 @@ const MAY_IMPORT: Record<string, string[]> = {
     'runner/pki/summary.ts',
     'runner/protocol',
     'runner/install',
+    'runner/control',
     'runner/cluster',
   ],
   'runner/publish': [...ENGINE, 'runner/server', 'components'],
@@ -142,7 +145,7 @@ test('no file imports itself by way of others', () => {
 });
 
 test('the tests above see an import where there is one', () => {
-  assert.ok(importsOf('runner/cli/commands/run.ts').includes('base/errors.ts'));
+  assert.ok(importsOf('runner/cli/commands/run.ts').includes('runner/cli/exit.ts'));
 });
 
 test('a comment names only files that exist', () => {

@@ -141,7 +141,11 @@ export type CellStatus =
   | 'drifted'
   | 'lost'
   | 'interrupted'
+  | 'skipped'
   | 'hands';
+
+/** Whether nothing is left to do for a cell. */
+export const isComplete = (status: CellStatus): boolean => status === 'done' || status === 'skipped';
 
 /** Derived state of one step for one subject. */
 export interface Cell {

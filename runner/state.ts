@@ -45,6 +45,8 @@ export interface StatePaths {
   jobs: string;
   /** Lock and address of the running server. */
   server: string;
+  /** Private directory of the socket on which that server takes work from commands. */
+  control: string;
   /** `$KFS_MIRROR`'s folder. */
   mirror: string;
   lab: string;
@@ -79,6 +81,7 @@ export function statePaths(dir: string): StatePaths {
     transcripts: at('journal', 'transcripts'),
     jobs: at('jobs'),
     server: at('server.json'),
+    control: at('control'),
     mirror: at('mirror'),
     lab: at('lab'),
     os: at('os'),

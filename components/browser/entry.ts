@@ -18,6 +18,7 @@ const PAGES: Record<string, () => Promise<Record<string, CustomElementConstructo
   'kfs-matrix': () => import('./kfs-matrix.ts').then(({ KfsMatrix }) => ({ 'kfs-matrix': KfsMatrix })),
   'kfs-replay': () => import('./kfs-replay.ts').then(({ KfsReplay }) => ({ 'kfs-replay': KfsReplay })),
   'kfs-plan': () => import('./kfs-plan.ts').then(({ KfsPlan }) => ({ 'kfs-plan': KfsPlan })),
+  'kfs-stuck': () => import('./kfs-stuck.ts').then(({ KfsStuck }) => ({ 'kfs-stuck': KfsStuck })),
   'kfs-newcomers': () =>
     import('./kfs-newcomers.ts').then(({ KfsNewcomers }) => ({ 'kfs-newcomers': KfsNewcomers })),
   'kfs-certificates': () =>

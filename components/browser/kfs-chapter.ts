@@ -43,6 +43,7 @@ export class KfsChapter extends HTMLElement {
     icon('stop'),
     'Stop after this step',
   );
+  #note = h('p', { class: 'kfs-chapter-words', hidden: true });
   #command = h('code');
   #back = h(
     'p',
@@ -65,6 +66,7 @@ export class KfsChapter extends HTMLElement {
         this.#words,
         h('span', { class: 'kfs-actions' }, this.#run, this.#whole, this.#stale, this.#stop),
       ),
+      this.#note,
       this.#back,
     );
     this.#undo = [
@@ -73,8 +75,13 @@ export class KfsChapter extends HTMLElement {
       store.on('link', () => this.#render()),
       store.on('series', series => {
         this.#render();
+        const note = series?.note?.replaceAll('`', '') ?? '';
+        setText(this.#note, note);
+        show(this.#note, note !== '');
         if (series?.state === 'ended')
-          announce(`${series.title}: ended, ${series.done} done, ${series.failed} failed`);
+          announce(
+            `${series.title}: ended, ${series.done} done, ${series.failed} failed${note && `. ${note}`}`,
+          );
       }),
     ];
     this.#render();

@@ -2,6 +2,7 @@
  * A step that can be run. The page was complete without this: the element adds a line for each machine the step
  * is for, with its state and what can be done now, and the output below.
  */
+import { isComplete } from '../../runner/events.ts';
 import type { Cell } from '../../runner/protocol/messages.ts';
 import { announce } from './announce.ts';
 import { askNames } from './ask-name.ts';
@@ -108,7 +109,7 @@ export class KfsStep extends HTMLElement {
     this.#announce(cells);
     this.#explain(cells, agrees);
     const able = store.link === 'on' && agrees;
-    const waiting = cells.filter(({ status }) => !['done', 'running', 'hands'].includes(status));
+    const waiting = cells.filter(({ status }) => !['done', 'skipped', 'running', 'hands'].includes(status));
     this.#all.replaceChildren(
       `Run on ${waiting.length === cells.length ? `all ${cells.length}` : waiting.length}`,
     );
@@ -214,7 +215,14 @@ export class KfsStep extends HTMLElement {
   async #runAll(): Promise<void> {
     const open = store
       .cellsOf(this.#id)
-      .filter(({ status }) => !['done', 'running', 'hands'].includes(status));
+      .filter(({ status }) => !['done', 'skipped', 'running', 'hands'].includes(status));
+    const turn = store.step(this.#id)?.turn;
+    if (turn !== undefined) {
+      // Each machine must finish its turn before the next one begins, so all steps of the turn run.
+      const what = store.book!.steps.filter(step => step.turn === turn).map(({ id }) => id);
+      const { runSeries } = await import('./run-series.ts');
+      return runSeries({ what, subjects: open.map(({ subject }) => subject) });
+    }
     // One output at a time: that of the first.
     await Promise.all(
       open.map(({ subject, status }, index) =>
@@ -236,7 +244,7 @@ export class KfsStep extends HTMLElement {
     const ids = store.book?.chapters.find(({ slug }) => slug === step?.chapter)?.steps ?? [];
     return ids
       .slice(0, ids.indexOf(this.#id))
-      .filter(id => store.cellsOf(id).some(({ status }) => status !== 'done')).length;
+      .filter(id => store.cellsOf(id).some(({ status }) => !isComplete(status))).length;
   }
 
   #toggleOutput(run: string, typing: boolean): void {
@@ -297,6 +305,7 @@ function summary(cells: Cell[]): string {
     'drifted',
     'stale',
     'todo',
+    'skipped',
   ] as const) {
     if (cells.some(cell => cell.status === status)) return status;
   }

@@ -19,6 +19,7 @@ export function progressOf(steps: StepInfo[], cellsOf: (step: string) => Cell[])
   for (const step of steps) {
     if (step.kind === 'show' || step.notRun) continue;
     for (const cell of cellsOf(step.id)) {
+      if (cell.status === 'skipped') continue;
       const unit = `${step.either ?? `#${step.id}`} ${cell.subject}`;
       units.set(unit, [...(units.get(unit) ?? []), cell]);
     }

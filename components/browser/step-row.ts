@@ -126,9 +126,9 @@ export class StepRow {
     const visible: [HTMLElement, boolean][] = [
       [this.#stop, !idle],
       [this.#hands, status === 'hands'],
-      [this.#run, idle],
+      [this.#run, idle && status !== 'skipped'],
       [this.#accept, status === 'stale'],
-      [this.#check, idle && this.#hasCheck && status !== 'todo'],
+      [this.#check, idle && this.#hasCheck && status !== 'todo' && status !== 'skipped'],
       [this.#output, run !== undefined && status !== 'hands'],
       [this.#transcript, run !== undefined && !going && status !== 'hands'],
     ];

@@ -24,7 +24,7 @@ export function stepsPlugin({ book }: StepsPluginOptions): MdastPluginEntry {
     const { steps, findings } = compileChapter(source, fileURL ? fileURLToPath(fileURL) : 'chapter.mdx');
     const record = readRecord(book);
     const [byPlace, checks] = placesOf(steps);
-    const page = { several: steps.every(step => step.several) };
+    const page = { several: steps.every(step => step.when?.includes('several')) };
     return defineMdastPlugin({
       name: 'book-steps',
       options: { position: true },

@@ -37,14 +37,19 @@ export function whereWords(step: Step): string {
 
 /** What else the reader wants to know first, one short sentence each, without what the whole page is about. */
 export function noticeWords(step: Step, page: { several: boolean }): string[] {
+  const several = step.when?.includes('several');
+  const isSingle = (step.for ?? step.on) === 'first';
   return [
     ...(step.handsMs !== undefined ? [`Takes you about ${duration(step.handsMs)}.`] : []),
     ...(step.destroys ? [`Destroys ${step.destroys}. You confirm it with the machine’s name.`] : []),
     ...(step.reboots ? ['The machine reboots.'] : []),
-    ...(step.several && !page.several ? ['Only in a cluster of several machines.'] : []),
-    ...(step.dhcp ? ['Only if your plan lets the cluster assign addresses.'] : []),
-    ...(step.inTurn
-      ? [step.several ? 'One machine after the other.' : 'With several machines, one after the other.']
+    ...(several && !page.several ? ['Only in a cluster of several machines.'] : []),
+    ...(step.when?.includes('dhcp') ? ['Only if your plan lets the cluster assign addresses.'] : []),
+    ...(step.turn !== undefined && !step.installs && !isSingle
+      ? [several ? 'One machine after the other.' : 'With several machines, one after the other.']
+      : []),
+    ...(step.drill && step.kind === 'event'
+      ? ['A drill: on real machines, it runs only if you ask for it.']
       : []),
     ...(step.either ? ['There are several ways, and one is enough.'] : []),
     ...(step.notRun ? ['Written, not run by us.'] : []),
@@ -56,6 +61,7 @@ export function noticeWords(step: Step, page: { several: boolean }): string[] {
 export function hintWords(step: Step): string[] {
   return [
     ...(againForNewMachines(step) ? ['Again when you add a machine.'] : []),
+    ...(step.installs && step.kind === 'step' ? ['If you run it again, one machine after the other.'] : []),
     ...(step.settleMs > 0 ? [`May need up to ${duration(step.settleMs)} to pass.`] : []),
     ...(step.timeoutMs !== DEFAULT_TIMEOUT_MS ? [`Time limit: ${duration(step.timeoutMs)}.`] : []),
   ];

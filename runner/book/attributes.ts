@@ -3,7 +3,7 @@
 import { parseDuration } from '../../base/duration.ts';
 import type { Place } from '../../base/errors.ts';
 import type { Finding } from './finding.ts';
-import type { StepKind } from './manifest.ts';
+import { CONDITIONS, type StepKind } from './manifest.ts';
 import { type MetaAttribute, parseMeta } from './meta.ts';
 import type { Fence } from './parse.ts';
 
@@ -20,8 +20,8 @@ export const DEFAULT_SETTLE_MS = 0;
 /** Read by the page alone: a frame's title, long lines wrapped. */
 const DISPLAY = ['title', 'wrap'];
 
-type Form = 'place' | 'ids' | 'duration' | 'words' | 'id' | 'flag';
-const FORMS: Record<string, { form: Form; kinds: readonly StepKind[] }> = {
+type Form = 'place' | 'ids' | 'duration' | 'words' | 'id' | 'flag' | 'flag or id' | 'conditions';
+export const FORMS: Record<string, { form: Form; kinds: readonly StepKind[] }> = {
   on: { form: 'place', kinds: KINDS },
   for: { form: 'place', kinds: KINDS },
   needs: { form: 'ids', kinds: KINDS },
@@ -33,11 +33,17 @@ const FORMS: Record<string, { form: Form; kinds: readonly StepKind[] }> = {
   hands: { form: 'duration', kinds: ['step', 'event'] },
   either: { form: 'id', kinds: ['step', 'event', 'gate'] },
   notrun: { form: 'flag', kinds: KINDS },
-  lab: { form: 'flag', kinds: ['step', 'event'] },
+  lab: { form: 'flag', kinds: KINDS },
   later: { form: 'flag', kinds: ['step'] },
+  when: { form: 'conditions', kinds: KINDS },
   several: { form: 'flag', kinds: KINDS },
   dhcp: { form: 'flag', kinds: KINDS },
-  inturn: { form: 'flag', kinds: ['step', 'event'] },
+  inturn: { form: 'flag or id', kinds: ['step', 'event', 'gate'] },
+  installs: { form: 'flag', kinds: ['step', 'event'] },
+  restarts: { form: 'ids', kinds: ['step', 'event', 'show'] },
+  drill: { form: 'flag', kinds: KINDS },
+  lesson: { form: 'flag', kinds: ['event', 'show'] },
+  allmachines: { form: 'flag', kinds: ['gate'] },
   byhand: { form: 'flag', kinds: ['step'] },
 };
 
@@ -145,10 +151,19 @@ function checkAttribute(
 
 function valueProblem(form: Form, value: string | true): { what: string; mend: string } | null {
   if (form === 'flag') return value === true ? null : { what: 'takes no value', mend: 'write only the word' };
+  if (form === 'flag or id') return value === true ? null : valueProblem('id', value);
   const text = value === true ? '' : value;
   if (text.trim() === '') return { what: 'has no value', mend: 'write it as name="value"' };
   if (form === 'place' && !PLACES.includes(text))
     return { what: `unknown role \`${text}\``, mend: `use one of ${PLACES.join(', ')}` };
+  if (
+    form === 'conditions' &&
+    !text
+      .trim()
+      .split(/\s+/)
+      .every(word => CONDITIONS.some(known => known === word))
+  )
+    return { what: `unknown condition in \`${text}\``, mend: `use ${CONDITIONS.join(', ')}` };
   if (form === 'duration' && parseDuration(text) === null)
     return {
       what: `\`${text}\` isn't a duration`,

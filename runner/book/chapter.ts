@@ -1,10 +1,12 @@
 /** The source of a chapter's page to its steps. Pure: no file is read, nothing is thrown for what an author can write. */
+
 import { createHash } from 'node:crypto';
 import { parseDuration } from '../../base/duration.ts';
 import { DEFAULT_SETTLE_MS, DEFAULT_TIMEOUT_MS, type ReadFence, readFence } from './attributes.ts';
 import { readFiles } from './files.ts';
 import type { Finding } from './finding.ts';
 import type { Check, Page, Step, StepKind } from './manifest.ts';
+import { CONDITIONS } from './manifest.ts';
 import { type ParsedChapter, parseChapter } from './parse.ts';
 import { checkPairs } from './rules/check-pairs.ts';
 import { fenceShape } from './rules/fence-shape.ts';
@@ -66,13 +68,16 @@ function toStep(read: ReadFence, at: Pick<Step, 'chapter' | 'page'>, check: Chec
     return typeof value === 'string' && value !== '' ? value : undefined;
   };
   const duration = (name: string): number | undefined => parseDuration(words(name) ?? '') ?? undefined;
+  const list = (name: string): string[] | undefined => words(name)?.trim().split(/\s+/);
+  // A condition may also be written as a flag of its own.
+  const when = CONDITIONS.filter(name => list('when')?.includes(name) || read.values.has(name));
   const step: Omit<Step, 'digest'> = {
     id: read.id,
     kind: read.kind as StepKind,
     ...at,
     on: words('on') ?? '',
     ...optional('for', words('for')),
-    needs: words('needs')?.trim().split(/\s+/) ?? [],
+    needs: list('needs') ?? [],
     timeoutMs: duration('timeout') ?? DEFAULT_TIMEOUT_MS,
     settleMs: duration('settle') ?? DEFAULT_SETTLE_MS,
     reboots: read.values.has('reboots'),
@@ -82,9 +87,13 @@ function toStep(read: ReadFence, at: Pick<Step, 'chapter' | 'page'>, check: Chec
     ...(read.values.has('notrun') ? { notRun: true } : {}),
     ...(read.values.has('lab') ? { labOnly: true } : {}),
     ...(read.values.has('later') ? { later: true } : {}),
-    ...(read.values.has('several') ? { several: true } : {}),
-    ...(read.values.has('dhcp') ? { dhcp: true } : {}),
-    ...(read.values.has('inturn') ? { inTurn: true } : {}),
+    ...(when.length > 0 ? { when } : {}),
+    ...(read.values.has('inturn') ? { turn: words('inturn') ?? read.id } : {}),
+    ...(read.values.has('installs') ? { installs: true } : {}),
+    ...optional('restarts', list('restarts')),
+    ...(read.values.has('drill') ? { drill: true } : {}),
+    ...(read.values.has('lesson') ? { lesson: true } : {}),
+    ...(read.values.has('allmachines') ? { allMachines: true } : {}),
     ...(read.values.has('byhand') ? { byHand: true } : {}),
     text: fence.text,
     ...optional('check', check),

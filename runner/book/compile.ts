@@ -1,4 +1,5 @@
 /** Reads a book from disk: the thin part around the pure compiler. */
+
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
@@ -6,6 +7,8 @@ import { join, relative, sep } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
 import { type CompiledChapter, compileChapter } from './chapter.ts';
 import { BookError, type Finding } from './finding.ts';
+import { healthTestsIn } from './health.ts';
+import { hooksOf } from './hooks.ts';
 import type { Chapter, Manifest, Page } from './manifest.ts';
 import { type Outline, type OutlineChapter, outlineFromFiles, outlineFromYaml } from './outline.ts';
 import { crossFindings } from './rules/cross.ts';
@@ -95,6 +98,8 @@ function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
       part.chapters.flatMap(chapter => toChapter(chapter, part.slug, pages)),
     ),
     steps,
+    hooks: hooksOf(outline.hooks, steps),
+    health: healthTestsIn(compiled),
     digest: digest.digest('hex'),
   };
 }

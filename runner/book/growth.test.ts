@@ -1,16 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Role } from '../plan/plan.ts';
-import { CLUSTER_VARIABLES } from '../plan/variables.ts';
+import { CLUSTER_VARIABLES, followsMachines } from '../plan/variables.ts';
 import { testPlan } from '../run/testing/book.ts';
-import { GROWS } from './growth.ts';
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
 
 test('exactly the variables that two more machines change are known to grow', () => {
   const [one, three] = [testPlan(ALL), testPlan(ALL, ALL, ALL)];
   assert.deepEqual(
-    CLUSTER_VARIABLES.filter(({ name }) => GROWS.test(name)).map(({ name }) => name),
+    CLUSTER_VARIABLES.filter(({ name }) => followsMachines(name)).map(({ name }) => name),
     CLUSTER_VARIABLES.filter(({ value }) => value(one) !== value(three)).map(({ name }) => name),
   );
 });

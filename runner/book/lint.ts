@@ -2,16 +2,19 @@
  * Everything that `kfs lint` refuses, wired: what keeps the book from compiling, then one rule a file. Each rule is
  * a function of what was read; this reads the folder and asks them all.
  */
+
 import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join, sep } from 'node:path';
 import { type Book, readBook } from './compile.ts';
 import { type Finding, sortFindings } from './finding.ts';
 import { type GlossaryTerm, readGlossary, termId } from './glossary.ts';
+import { hookFindings } from './hooks.ts';
 import { pagesOf } from './outline.ts';
 import { isRead } from './parse.ts';
 import { blackBox } from './rules/black-box.ts';
 import { crlf } from './rules/crlf.ts';
+import { drillFindings } from './rules/drills.ts';
 import { earlyEnd } from './rules/early-end.ts';
 import { exitOrSet } from './rules/exit-or-set.ts';
 import { frontmatter } from './rules/frontmatter.ts';
@@ -25,6 +28,7 @@ import { shellPrograms } from './rules/shell-programs.ts';
 import { tabs } from './rules/tabs.ts';
 import { terms } from './rules/terms.ts';
 import { trailingBlanks } from './rules/trailing-blanks.ts';
+import { turnFindings } from './rules/turns.ts';
 import { type KnownVariable, variables } from './rules/variables.ts';
 
 export type { KnownVariable } from './rules/variables.ts';
@@ -78,6 +82,9 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
         .flatMap(chapter => chapterRules.flatMap(rule => rule(chapter))),
       ...texts.flatMap(text => textRules.flatMap(rule => rule(text))),
       ...shell.findings,
+      ...turnFindings(book.manifest),
+      ...drillFindings(book.manifest),
+      ...hookFindings(book.outline.hooks, book.manifest.hooks),
     ]),
     notices: shell.notice ? [shell.notice] : [],
     chapters: book.manifest.chapters.length,

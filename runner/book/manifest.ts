@@ -1,10 +1,14 @@
 /**
  * The manifest: the book as data. Compiled from MDX by `compile.ts`; the site, the server and the command
- * line all read this and nothing else. Pure types, no Node, so that the browser's protocol can name them.
+ * line all read this and nothing else. No Node, so that the browser's protocol can use it.
  */
 import type { Place } from '../../base/errors.ts';
 
 export type StepKind = 'step' | 'event' | 'show' | 'gate';
+
+/** Conditions on the plan: it has more than one machine, or the cluster assigns the network's addresses. */
+export const CONDITIONS = ['several', 'dhcp'] as const;
+export type Condition = (typeof CONDITIONS)[number];
 
 export interface Check {
   /** Script text, final newline included. */
@@ -48,16 +52,24 @@ export interface Step {
   either?: string;
   /** Marked on the page as written but not run by us. */
   notRun?: boolean;
-  /** Rehearses what a reader does for real: refused unless all machines of the plan are the lab's. */
+  /** Refused unless all machines of the plan are the lab's. A drill is shown as skipped then. */
   labOnly?: boolean;
   /** A machine that joins may do it later than what stands below in the chapter; what names it in `needs` waits. */
   later?: boolean;
-  /** Only in a plan with more than one machine. */
-  several?: boolean;
-  /** Only in a plan in which the cluster assigns the network's addresses. */
-  dhcp?: boolean;
-  /** On one machine after the other, each proven before the next begins: a service must stay up meanwhile. */
-  inTurn?: boolean;
+  /** Only in a plan that meets all of these. */
+  when?: Condition[];
+  /** The name of its turn. Adjacent steps with one name run machine by machine, while the other machines are well. */
+  turn?: string;
+  /** Its first run on a machine interrupts nothing, so that run needs no turn. */
+  installs?: boolean;
+  /** The services that it restarts or stops. */
+  restarts?: string[];
+  /** Causes a fault on purpose, or belongs to such a step. On real machines, it runs only when it's asked for. */
+  drill?: boolean;
+  /** Only teaches. A machine that joins is complete without it. */
+  lesson?: boolean;
+  /** A gate that passes only when every machine of the plan is there. */
+  allMachines?: boolean;
   /** Prepares what a person does next (a step with `hands`); nothing else stands on it. */
   byHand?: boolean;
   /** Script text, final newline included. What is shown, copied and executed. */
@@ -98,12 +110,27 @@ export interface Part {
   chapters: string[];
 }
 
+/** The steps that commands run for a purpose of their own. */
+export interface Hooks {
+  /** Creates the config with which a machine is installed. */
+  config?: string;
+  /** Takes the machines that the plan no longer has out of the cluster. */
+  remove?: string;
+}
+
+/** Tells whether services on which other machines depend are well. It passes on a machine that doesn't run them yet. */
+export interface HealthTest extends Check {
+  services: string[];
+}
+
 export interface Manifest {
   format: 1;
   parts: Part[];
   chapters: Chapter[];
   /** All steps, in reading order of the book. */
   steps: Step[];
+  hooks: Hooks;
+  health: HealthTest[];
   /** sha256 hex over every step's digest and the order. */
   digest: string;
 }

@@ -54,10 +54,15 @@ export function directNeeds(steps: readonly Step[], step: Step): Need[] {
 
 function above(steps: readonly Step[], step: Step): Step[] {
   const same = steps.filter(other => other.chapter === step.chapter);
-  return same
-    .slice(0, same.indexOf(step))
-    .filter(({ kind, later }) => !later && (kind === 'step' || kind === 'gate'))
-    .filter(({ byHand }) => !byHand || step.handsMs !== undefined);
+  return (
+    same
+      .slice(0, same.indexOf(step))
+      .filter(({ kind, later }) => !later && (kind === 'step' || kind === 'gate'))
+      .filter(({ drill }) => !drill || step.drill)
+      // The gate of a turn fails on an unwell machine, which the turn must still be able to repair.
+      .filter(({ kind, turn }) => kind !== 'gate' || turn === undefined || turn !== step.turn)
+      .filter(({ byHand }) => !byHand || step.handsMs !== undefined)
+  );
 }
 
 /** A need of a step for one subject: of one of its ways, all cells must be proven. */

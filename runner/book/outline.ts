@@ -1,6 +1,8 @@
 /** The book's parts and chapters in reading order, from `content/book.yaml`, or by name for a folder without one. */
+
 import { parseDocument } from 'yaml';
 import type { Finding } from './finding.ts';
+import type { WrittenHooks } from './hooks.ts';
 import { slugOfFile } from './slug.ts';
 
 export interface OutlinePage {
@@ -24,6 +26,7 @@ export interface Outline {
   parts: OutlinePart[];
   /** Files that are pages of the site but no chapters: the start page, 404 and, with a book.yaml, all at the root. */
   pages: string[];
+  hooks?: WrittenHooks;
   findings: Finding[];
 }
 
@@ -33,6 +36,7 @@ interface WrittenPage {
 }
 interface Written {
   title?: string;
+  hooks?: WrittenHooks['steps'];
   parts?: (WrittenPage & { numbered?: boolean; chapters?: (WrittenPage & { pages?: WrittenPage[] })[] })[];
 }
 
@@ -55,8 +59,10 @@ export function outlineFromYaml(yaml: string, file: string, files: readonly stri
   });
   const listed = new Set(pagesOf({ parts }).map(page => page.file));
   const others = files.filter(path => !listed.has(path));
+  const line = yaml.split('\n').findIndex(text => text.startsWith('hooks:')) + 1;
   return {
     title: written.title ?? '',
+    ...(written.hooks && { hooks: { steps: written.hooks, place: { file, line, column: 1 } } }),
     parts,
     pages: others.filter(path => !path.includes('/')),
     findings: others.filter(path => path.includes('/')).map(path => unlisted(path, file)),

@@ -3,6 +3,7 @@
 import { KfsError } from '../../base/errors.ts';
 import type { Manifest } from '../book/manifest.ts';
 import { namesIn } from '../book/named.ts';
+import { isServed } from '../control/socket.ts';
 import { namesNear } from '../near.ts';
 import { loadPlanIfAny } from '../plan/load.ts';
 import type { Plan } from '../plan/plan.ts';
@@ -37,6 +38,20 @@ export async function openRunner(workspace: Workspace, plan?: Plan | null): Prom
     paths,
     power: labPower(paths),
   });
+}
+
+/** For a command that also works while `kfs start` runs, by handing its work to that runner. */
+export async function openOrAttach(workspace: Workspace): Promise<Runner> {
+  if (!(await isServed(workspace.paths))) return openRunner(workspace);
+  const [{ compileBook }, { attach }] = await Promise.all([
+    import('../book/compile.ts'),
+    import('../control/attached.ts'),
+  ]);
+  const manifest = await compileBook(workspace.book);
+  const plan = planOrNull(workspace);
+  return (
+    (await attach(manifest, workspace.paths, () => planOnDisk(workspace) ?? plan)) ?? openRunner(workspace)
+  );
 }
 
 /** Refuses what names nothing in the book, with the nearest names. */

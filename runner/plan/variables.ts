@@ -13,10 +13,21 @@ import { COMPONENTS } from './versions.ts';
 /** `cluster`: everywhere. `machine`: for a step on, or for, one machine. `workstation`: only there. */
 export type VariableScope = 'cluster' | 'machine' | 'workstation';
 
+/**
+ * Contents whose change makes fewer steps stale than any other change.
+ *
+ * - `location`: where the runner has its files, or who serves the mirror. No step becomes stale.
+ * - `build`: the version or build of a program. Only the steps that use the variable do, not those that build on them.
+ * - `count`: a number that follows from how many machines there are. As for `build`.
+ * - `machines`: a list of machines. As for `build`, if machines were only added or only removed.
+ */
+export type Contents = 'location' | 'build' | 'count' | 'machines';
+
 export interface Variable {
   name: string;
   scope: VariableScope;
   meaning: string;
+  contents?: Contents;
 }
 
 export interface WorkstationFolders {
@@ -52,6 +63,8 @@ const workstation = (
   value: (folders: WorkstationFolders) => string,
 ): WorkstationVariable => ({ name, scope: 'workstation', meaning, value });
 
+const holding = <V extends Variable>(contents: Contents, variable: V): V => ({ ...variable, contents });
+
 const addressesOf = (plan: Plan, role: string): string[] => {
   const names = subjectsOf(plan, role);
   return plan.machines.filter(({ name }) => names.includes(name)).map(({ address }) => address);
@@ -76,7 +89,7 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
   cluster('KFS_DNS', 'DNS servers, a list', plan => plan.network.dns.join(' ')),
   cluster('KFS_TIME', 'time servers, a list', plan => plan.network.time.join(' ')),
   cluster('KFS_WORKSTATION', "the workstation's address in that network", plan => plan.network.workstation),
-  cluster('KFS_MIRROR', 'the URL of the mirror', mirrorUrl),
+  holding('location', cluster('KFS_MIRROR', 'the URL of the mirror', mirrorUrl)),
   cluster(
     'KFS_DEVICES',
     'the first and the last address for other devices, separated by a comma; empty while your router assigns them',
@@ -101,56 +114,76 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
     subjectsOf(plan, 'first').join(''),
   ),
   cluster('KFS_FIRST_ADDRESS', 'its address', plan => addressesOf(plan, 'first').join('')),
-  cluster('KFS_MACHINES', 'names of all machines, a list', plan => subjectsOf(plan, 'all').join(' ')),
+  holding(
+    'machines',
+    cluster('KFS_MACHINES', 'names of all machines, a list', plan => subjectsOf(plan, 'all').join(' ')),
+  ),
   ...ROLES.flatMap(role => [
-    cluster(`KFS_${role.toUpperCase()}_MACHINES`, `names of the machines ${ROLE_WORDS[role]}, a list`, plan =>
-      subjectsOf(plan, role).join(' '),
+    holding(
+      'machines',
+      cluster(
+        `KFS_${role.toUpperCase()}_MACHINES`,
+        `names of the machines ${ROLE_WORDS[role]}, a list`,
+        plan => subjectsOf(plan, role).join(' '),
+      ),
     ),
-    cluster(`KFS_${role.toUpperCase()}_ADDRESSES`, 'their addresses, in the same order', plan =>
-      addressesOf(plan, role).join(' '),
+    holding(
+      'machines',
+      cluster(`KFS_${role.toUpperCase()}_ADDRESSES`, 'their addresses, in the same order', plan =>
+        addressesOf(plan, role).join(' '),
+      ),
     ),
   ]),
-  cluster('KFS_ETCD_URLS', 'the URLs of all etcd members, separated by commas', plan =>
-    etcdUrls(addressesOf(plan, 'etcd')),
+  holding(
+    'machines',
+    cluster('KFS_ETCD_URLS', 'the URLs of all etcd members, separated by commas', plan =>
+      etcdUrls(addressesOf(plan, 'etcd')),
+    ),
   ),
-  cluster(
-    'KFS_CEPH_MONITORS',
-    "the addresses of Ceph's monitors, in the format of its configuration: the machines with the role etcd",
-    plan =>
-      addressesOf(plan, 'etcd')
-        .map(address => `[v2:${address}:3300]`)
-        .join(','),
+  holding(
+    'machines',
+    cluster(
+      'KFS_CEPH_MONITORS',
+      "the addresses of Ceph's monitors, in the format of its configuration: the machines with the role etcd",
+      plan =>
+        addressesOf(plan, 'etcd')
+          .map(address => `[v2:${address}:3300]`)
+          .join(','),
+    ),
   ),
-  cluster(
-    'KFS_CEPH_COPIES',
-    'the number of copies that Ceph keeps: one on each machine with Ceph disks, at most three',
-    plan => String(Math.max(1, Math.min(3, subjectsOf(plan, 'storage').length))),
+  holding(
+    'count',
+    cluster(
+      'KFS_CEPH_COPIES',
+      'the number of copies that Ceph keeps: one on each machine with Ceph disks, at most three',
+      plan => String(Math.max(1, Math.min(3, subjectsOf(plan, 'storage').length))),
+    ),
   ),
   ...COMPONENTS.map(component =>
-    cluster(
-      `KFS_VERSION_${component.toUpperCase()}`,
-      `the version of ${component.replaceAll('_', '-')}`,
-      plan => plan.versions[component] ?? '',
+    holding(
+      'build',
+      cluster(
+        `KFS_VERSION_${component.toUpperCase()}`,
+        `the version of ${component.replaceAll('_', '-')}`,
+        plan => plan.versions[component] ?? '',
+      ),
     ),
   ),
   ...COMPONENTS.filter(component => component !== 'go').map(component =>
-    cluster(
-      `KFS_BUILD_${component.toUpperCase()}`,
-      `which build of ${component.replaceAll('_', '-')}; changes when the same version is built again`,
-      plan => buildOf(CHECKOUT, component, plan.versions[component] ?? ''),
+    holding(
+      'build',
+      cluster(
+        `KFS_BUILD_${component.toUpperCase()}`,
+        `which build of ${component.replaceAll('_', '-')}; changes when the same version is built again`,
+        plan => buildOf(CHECKOUT, component, plan.versions[component] ?? ''),
+      ),
     ),
   ),
-  cluster('KFS_BUILD_IMAGES', 'which build of the container images', () => buildBelow(CHECKOUT, 'images/')),
+  holding(
+    'build',
+    cluster('KFS_BUILD_IMAGES', 'which build of the container images', () => buildBelow(CHECKOUT, 'images/')),
+  ),
 ];
-
-/** Those that list machines, by name or address: they get longer with each machine that is added. */
-export const MACHINE_LISTS: ReadonlySet<string> = new Set([
-  'KFS_MACHINES',
-  'KFS_ETCD_URLS',
-  'KFS_ETCD_SERVERS',
-  'KFS_CEPH_MONITORS',
-  ...ROLES.flatMap(role => [`KFS_${role.toUpperCase()}_MACHINES`, `KFS_${role.toUpperCase()}_ADDRESSES`]),
-]);
 
 export const MACHINE_VARIABLES: MachineVariable[] = [
   machine('KFS_MACHINE', "the machine's name", ({ name }) => name),
@@ -159,10 +192,13 @@ export const MACHINE_VARIABLES: MachineVariable[] = [
   machine('KFS_ROLES', 'its roles, a list', ({ roles }) => roles.join(' ')),
   machine('KFS_DISK', 'its system disk', ({ disk }) => disk),
   machine('KFS_DATA_DISKS', 'its data disks, a list', ({ data }) => data.join(' ')),
-  machine(
-    'KFS_ETCD_SERVERS',
-    "the URL of etcd for the machine's API server: the member on the same machine, or all members if it has none",
-    ({ address, roles }, plan) => etcdUrls(roles.includes('etcd') ? [address] : addressesOf(plan, 'etcd')),
+  holding(
+    'machines',
+    machine(
+      'KFS_ETCD_SERVERS',
+      "the URL of etcd for the machine's API server: the member on the same machine, or all members if it has none",
+      ({ address, roles }, plan) => etcdUrls(roles.includes('etcd') ? [address] : addressesOf(plan, 'etcd')),
+    ),
   ),
   machine(
     'KFS_CEPH_USER',
@@ -173,22 +209,47 @@ export const MACHINE_VARIABLES: MachineVariable[] = [
 ];
 
 export const WORKSTATION_VARIABLES: WorkstationVariable[] = [
-  workstation('KFS_HOME', 'the directory in which steps for the workstation run', ({ paths }) => paths.work),
-  workstation('KFS_STATE', 'the directory in which the runner keeps its state', ({ paths }) => paths.root),
-  workstation('KFS_PKI', 'the directory with the keys and certificates', ({ paths }) => paths.pki),
-  workstation('KFS_PLAN', "the plan's file", ({ paths }) => paths.plan),
-  workstation(
-    'KFS_SSH_CONFIG',
-    "the ssh configuration with the machines' names and keys, for `ssh -F`",
-    ({ paths }) => paths.sshConfig,
+  holding(
+    'location',
+    workstation(
+      'KFS_HOME',
+      'the directory in which steps for the workstation run',
+      ({ paths }) => paths.work,
+    ),
   ),
-  workstation(
-    'KFS_BOOK',
-    'the checkout of this book, which is on PATH so that `kfs` works',
-    ({ checkout }) => checkout,
+  holding(
+    'location',
+    workstation('KFS_STATE', 'the directory in which the runner keeps its state', ({ paths }) => paths.root),
   ),
-  workstation('KFS_BUILD_ALL', 'which build of the software as a whole', ({ checkout }) =>
-    buildBelow(checkout, ''),
+  holding(
+    'location',
+    workstation('KFS_PKI', 'the directory with the keys and certificates', ({ paths }) => paths.pki),
+  ),
+  holding(
+    'location',
+    workstation('KFS_PLAN', "the plan's file", ({ paths }) => paths.plan),
+  ),
+  holding(
+    'location',
+    workstation(
+      'KFS_SSH_CONFIG',
+      "the ssh configuration with the machines' names and keys, for `ssh -F`",
+      ({ paths }) => paths.sshConfig,
+    ),
+  ),
+  holding(
+    'location',
+    workstation(
+      'KFS_BOOK',
+      'the checkout of this book, which is on PATH so that `kfs` works',
+      ({ checkout }) => checkout,
+    ),
+  ),
+  holding(
+    'build',
+    workstation('KFS_BUILD_ALL', 'which build of the software as a whole', ({ checkout }) =>
+      buildBelow(checkout, ''),
+    ),
   ),
 ];
 
@@ -197,3 +258,10 @@ export const VARIABLES: Variable[] = [...CLUSTER_VARIABLES, ...MACHINE_VARIABLES
 
 /** Names that a plan defines, for lint. */
 export const knownVariables = (): Set<string> => new Set(VARIABLES.map(({ name }) => name));
+
+const CONTENTS = new Map(VARIABLES.map(({ name, contents }) => [name, contents]));
+export const contentsOf = (name: string): Contents | undefined => CONTENTS.get(name);
+
+/** Whether a variable changes when machines join or leave. */
+export const followsMachines = (name: string): boolean =>
+  ['machines', 'count'].includes(contentsOf(name) ?? '');

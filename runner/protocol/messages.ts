@@ -89,17 +89,8 @@ export type ClientMessage =
       confirm?: string;
       size?: Size;
     }
-  | {
-      type: 'series';
-      request: number;
-      what: string[];
-      to?: string;
-      stale?: boolean;
-      subjects?: string[];
-      destroy?: string[];
-      /** Digest of the book that the page shows. */
-      book: string;
-    }
+  | ({ type: 'series'; destroy?: string[] } & SeriesAsk)
+  | ({ type: 'series.preview' } & SeriesAsk)
   | { type: 'series.stop'; request: number; id: number }
   | { type: 'stop'; request: number; run: string; force: boolean }
   | { type: 'hands'; request: number; run: string }
@@ -123,6 +114,7 @@ export type ClientMessage =
   | { type: 'certificates'; request: number }
   /** How many machines may join that the plan doesn't have; with `count`, so many more during the next hour. */
   | { type: 'newcomers'; request: number; count?: number }
+  | { type: 'stuck'; request: number; retry?: boolean }
   /** Prepares the lab again after it failed. */
   | { type: 'lab.retry'; request: number };
 
@@ -130,6 +122,8 @@ export type ClientMessage =
 export interface Replies {
   run: { run: string; outcome: string; reason: string };
   series: { id: number };
+  'series.preview': { destroying: { step: string; subject: string; destroys: string }[] };
+  stuck: { machines: StuckMachine[] };
   'series.stop': null;
   stop: null;
   hands: null;
@@ -190,3 +184,23 @@ export type ServerMessage =
   | { type: 'ended'; stream: number; offset: number }
   | { type: 'reply'; request: number; value: unknown }
   | { type: 'refused'; request?: number; reason: Refusal; message: string; next?: string };
+
+interface SeriesAsk {
+  request: number;
+  what: string[];
+  to?: string;
+  stale?: boolean;
+  subjects?: string[];
+  /** Digest of the book that the page shows. */
+  book: string;
+}
+
+/** A machine whose joining gets no further. Times are ISO 8601. */
+export interface StuckMachine {
+  machine: string;
+  kind: 'failed' | 'stuck' | 'stopped';
+  cell?: { step: string; subject: string };
+  reason: string;
+  since: string;
+  retryAt?: string;
+}

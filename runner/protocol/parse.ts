@@ -6,6 +6,13 @@ import { type ClientMessage, MAX_INPUT, type PlanValue } from './messages.ts';
 /** Ids of steps and runs, names of machines, slugs: nothing that a shell or a path could misread. */
 const name = z.string().regex(/^(?!.*\.\.)[A-Za-z0-9][A-Za-z0-9._:/+-]{0,199}$/);
 const digest = z.string().regex(/^[0-9a-f]{64}$/);
+const selection = {
+  what: z.array(name).max(500),
+  to: name.optional(),
+  stale: z.boolean().optional(),
+  subjects: z.array(name).max(500).optional(),
+  book: digest,
+};
 const request = z
   .int()
   .min(1)
@@ -53,14 +60,8 @@ const client = z.discriminatedUnion('type', [
     confirm: words.optional(),
     size: size.optional(),
   }),
-  asked('series', {
-    what: z.array(name).max(500),
-    to: name.optional(),
-    stale: z.boolean().optional(),
-    subjects: z.array(name).max(500).optional(),
-    destroy: z.array(name).max(500).optional(),
-    book: digest,
-  }),
+  asked('series', { ...selection, destroy: z.array(name).max(500).optional() }),
+  asked('series.preview', selection),
   asked('series.stop', { id: number }),
   asked('stop', { run: name, force: z.boolean() }),
   asked('hands', { run: name }),
@@ -78,6 +79,7 @@ const client = z.discriminatedUnion('type', [
   asked('plan.view', { edits }),
   asked('plan.save', { edits, digest: z.union([digest, z.literal('')]) }),
   asked('certificates', {}),
+  asked('stuck', { retry: z.boolean().optional() }),
   asked('newcomers', { count: z.int().min(0).max(99).optional() }),
   asked('lab.retry', {}),
 ]);

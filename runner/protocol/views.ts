@@ -16,6 +16,7 @@ export interface StepInfo
     | 'on'
     | 'for'
     | 'either'
+    | 'turn'
     | 'destroys'
     | 'handsMs'
     | 'notRun'
@@ -59,6 +60,8 @@ export interface SeriesInfo {
   done: number;
   failed: number;
   state: 'running' | 'stopping' | 'ended';
+  /** Once it has ended: why a step didn't begin, or which drills were left out. */
+  note?: string;
 }
 /** A terminal that the reader opened on a machine. It outlives the page, not the server. */
 export interface ShellInfo {

@@ -5,6 +5,7 @@ import type { Step } from '../book/manifest.ts';
 import type { Outcome, RunMode } from '../events.ts';
 import type { Machine, Size } from '../machine/machine.ts';
 import type { Stay } from './hosts.ts';
+import type { RunResult } from './runner.ts';
 
 /** How a run ends. */
 export interface Verdict {
@@ -43,6 +44,8 @@ export class ActiveRun {
   onHost = false;
   /** The machine did not answer at the beginning: for a step that a person does, that is no reason to wait. */
   unreachable = false;
+  /** How the run will end, if this runner began it. */
+  result: Promise<RunResult> | undefined;
   #stopWanted = false;
   /** Set while a person is waited for; called with who did it. */
   handsDone: ((by: string) => void) | undefined;

@@ -2,8 +2,8 @@
 
 import { KfsError } from '../../base/errors.ts';
 import type { Manifest, Step } from '../book/manifest.ts';
-import type { JournalEvent, RunEvent } from '../events.ts';
-import type { Journal } from '../journal/journal.ts';
+import type { RunEvent } from '../events.ts';
+import type { Journal, Recorded } from '../journal/journal.ts';
 import type { Plan, PlannedMachine } from '../plan/plan.ts';
 import type { StatePaths } from '../state.ts';
 import type { ActiveRun } from './active-run.ts';
@@ -14,7 +14,7 @@ import { History } from './history.ts';
 import type { Hosts } from './hosts.ts';
 import type { PowerDriver } from './power.ts';
 import type { RunResult } from './runner.ts';
-import { Book } from './subjects.ts';
+import { Book, type CellRef } from './subjects.ts';
 
 export interface CoreOptions {
   manifest: Manifest;
@@ -33,7 +33,9 @@ export class Core {
   readonly hosts: Hosts;
   readonly patienceMs: number;
   readonly announcer = new Announcer();
-  readonly history: History;
+  readonly history = new History();
+  /** The cells that have the turn. They're all of one machine. */
+  readonly inTurn = new Set<CellRef>();
   /** Runs that this process carries on now, by id, and how they will end. */
   readonly active = new Map<string, ActiveRun>();
   readonly results = new Map<string, Promise<RunResult>>();
@@ -46,6 +48,7 @@ export class Core {
   readonly #power: CoreOptions['power'];
   readonly #closing = new AbortController();
   readonly #keptTexts = new Set<string>();
+  #seq = 0;
   #book: Book;
   #cells: Cells | undefined;
 
@@ -56,7 +59,12 @@ export class Core {
     this.patienceMs = options.patienceMs;
     this.#power = options.power;
     this.#book = new Book(options.manifest, options.plan);
-    this.history = new History(options.journal.events());
+    this.catchUp();
+  }
+
+  /** Reads the events that are new in the journal, which another process may be writing. */
+  catchUp(): void {
+    for (const recorded of this.journal.events(this.#seq)) this.#add(recorded);
   }
 
   get book(): Book {
@@ -107,7 +115,11 @@ export class Core {
    * Resolves when the subscribers have taken it (or have had their time).
    */
   emit(event: RunEvent): Promise<void> {
-    if (event.type !== 'run.output') this.#record(event);
+    if (event.type !== 'run.output') this.#add(this.journal.append(event));
+    return this.announce(event);
+  }
+
+  announce(event: RunEvent): Promise<void> {
     const ref = this.#cellOf(event);
     return this.announcer.announce(event, ref && this.cells().cell(ref));
   }
@@ -119,8 +131,8 @@ export class Core {
     this.#keptTexts.add(step.digest);
   }
 
-  #record(event: JournalEvent): void {
-    const { seq } = this.journal.append(event);
+  #add({ seq, event }: Recorded): void {
+    this.#seq = seq;
     this.history.add(seq, event);
     this.#cells = undefined;
   }

@@ -14,7 +14,7 @@ import type { Step } from '../book/manifest.ts';
 import type { Cell } from '../events.ts';
 import { differing, type Folded, fold, invalidating, latest } from './fold.ts';
 import { type History, identityByName } from './history.ts';
-import { asksForAll, type Need, needsOf } from './needs.ts';
+import { type Need, needsOf } from './needs.ts';
 import { type Book, type CellRef, keyOf } from './subjects.ts';
 
 /** Values of the variables that a step uses, for a subject. */
@@ -27,6 +27,8 @@ export interface Sources {
   /** The step that a digest stood for, to say what changed. */
   text?: (digest: string) => Step | undefined;
 }
+
+export const ONLY_IN_LAB = "this drill can't be done on a real machine";
 
 /** Derives lazily and remembers; make a new one after each event. */
 export class Cells {
@@ -55,6 +57,11 @@ export class Cells {
       ...(folded.provenAt !== undefined && { provenAt: folded.provenAt }),
       ...(folded.durationMs !== undefined && { durationMs: folded.durationMs }),
     };
+  }
+
+  /** The present values of the variables that a step uses. */
+  inputs(step: Step, subject: string): Record<string, string> {
+    return this.#sources.inputs(step, subject);
   }
 
   folded(ref: CellRef): Folded {
@@ -100,15 +107,22 @@ export class Cells {
    * that waits for all machines must have passed only once before a single machine is set up.
    */
   unproven(step: Step, subject: string): CellRef[] {
+    return this.unmet(step, subject).map(([first]) => first!);
+  }
+
+  /** For each such need, the cells that could help to meet it. Cells for which `willRun` is true count as proven. */
+  unmet(step: Step, subject: string, willRun: (ref: CellRef) => boolean = () => false): CellRef[][] {
+    const { book } = this.#sources;
     const again = latest(this.folded({ step: step.id, subject })) !== undefined;
     const setsUpOne = subject !== 'workstation' && step.kind !== 'event';
-    return needsOf(this.#sources.book, step, subject).flatMap(need => {
+    return needsOf(book, step, subject).flatMap(need => {
+      if (book.skips(need.step)) return [];
       const ways = again ? need.ways.map(way => this.#withoutNewcomers(way)) : need.ways;
-      const onceIsEnough = setsUpOne && !need.explicit && asksForAll(need.step);
+      const onceIsEnough = setsUpOne && !need.explicit && need.step.allMachines;
       const isProven = (ref: CellRef) =>
-        onceIsEnough ? latest(this.folded(ref)) !== undefined : this.proven(ref);
+        willRun(ref) || (onceIsEnough ? latest(this.folded(ref)) !== undefined : this.proven(ref));
       if (ways.some(way => (need.explicit ? way.every(isProven) : way.some(isProven)))) return [];
-      return (ways[0] ?? []).filter(ref => !this.proven(ref)).slice(0, 1);
+      return [ways[0]!.filter(ref => !isProven(ref))];
     });
   }
 
@@ -138,6 +152,7 @@ export class Cells {
         reason: current.started.mode === 'check' ? 'the check is running' : 'running',
       };
     }
+    if (this.#sources.book.skips(step)) return { status: 'skipped', reason: ONLY_IN_LAB };
     if (settled === 'done') {
       const stale = this.stale({ step: step.id, subject });
       return stale === undefined ? { status: 'done', reason } : { status: 'stale', reason: stale };
@@ -179,7 +194,7 @@ export class Cells {
     return undefined;
   }
 
-  /** The journal's positions at which it became something else for what stands on it. */
+  /** The journal's positions at which the cell ran again with a change that makes the cells that build on it stale. */
   #rebuildsOf(ref: CellRef): number[] {
     const key = keyOf(ref);
     const known = this.#rebuilds.get(key);

@@ -1,4 +1,5 @@
 /** The run engine: wires journal, hosts and the order of work into the `Runner` that server and command line ask. */
+
 import { isDeepStrictEqual } from 'node:util';
 import { KfsError } from '../../base/errors.ts';
 import type { Manifest } from '../book/manifest.ts';
@@ -11,17 +12,19 @@ import type { Plan, PlannedMachine } from '../plan/plan.ts';
 import { renderState } from '../plan/render.ts';
 import { BOOK_FOLDER, type StatePaths } from '../state.ts';
 import type { ActiveRun } from './active-run.ts';
+import type { Closed } from './closure.ts';
 import { Core } from './core.ts';
 import { usedBy } from './environment.ts';
 import { identityByName, isOpen } from './history.ts';
 import { Hosts } from './hosts.ts';
-import { joining, leaving } from './joining.ts';
+import { joining } from './joining.ts';
 import type { PowerDriver } from './power.ts';
 import { rejoinLater, resume } from './resume.ts';
 import { runCell } from './run-cell.ts';
-import type { Runner, RunRequest, RunResult, Selection, SeriesOptions } from './runner.ts';
-import { assertSeries, preview, runSeries } from './series.ts';
-import { Book, type CellRef } from './subjects.ts';
+import type { Previewed, Runner, RunRequest, RunResult, Selection, SeriesOptions } from './runner.ts';
+import { leftOut } from './selection.ts';
+import { assertSeries, destroying, preview, runSeries } from './series.ts';
+import { Book } from './subjects.ts';
 
 export type { PowerDriver } from './power.ts';
 export { readCells } from './read-cells.ts';
@@ -70,7 +73,7 @@ export async function createRunner(options: RunnerOptions): Promise<Runner> {
   }
 }
 
-class Engine implements Runner {
+export class Engine implements Runner {
   readonly #core: Core;
   readonly #parallel: number;
   readonly #planOnDisk: () => Plan | null | undefined;
@@ -120,8 +123,8 @@ class Engine implements Runner {
     return then.all().filter(cell => cell.status === 'stale' && now.cell(cell)?.status !== 'stale');
   }
 
-  joining(machines: string[]): (off?: string[]) => CellRef[] {
-    return joining(this.#core, machines);
+  joining(machines: string[], off?: string[]): Closed {
+    return joining(this.#core, machines, off);
   }
 
   async forget(machines: string[]): Promise<void> {
@@ -131,10 +134,6 @@ class Engine implements Runner {
       if (history.identity(machine) === identity) continue;
       await this.#core.emit({ type: 'machine.seen', at: Date.now(), machine, identity, bootId: '' });
     }
-  }
-
-  leaving(before: Plan): () => CellRef[] {
-    return leaving(this.#core, before);
   }
 
   subscribe(listener: Parameters<Runner['subscribe']>[0]): () => void {
@@ -158,8 +157,16 @@ class Engine implements Runner {
     return true;
   }
 
-  preview(selection: Selection): { step: string; subject: string; destroys?: string }[] {
+  preview(selection: Selection): Previewed[] {
     return preview(this.#core, selection);
+  }
+
+  destroying(selection: Selection): Required<Previewed>[] {
+    return destroying(this.#core, selection);
+  }
+
+  leftOut(selection: Selection): string {
+    return leftOut(this.#core.book, this.#core.cells(), selection);
   }
 
   async stop(run: string, force: boolean): Promise<void> {
@@ -184,7 +191,7 @@ class Engine implements Runner {
     handsDone('reader');
   }
 
-  accept(step: string, subject: string, digest: string): void {
+  accept(step: string, subject: string, digest: string): void | Promise<void> {
     const core = this.#core;
     const found = core.step(step);
     if (found.digest !== digest)

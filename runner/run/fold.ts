@@ -1,6 +1,6 @@
 /** What the events of one cell say, before staleness: how it stands, what it was proven with, what it built. Pure. */
 import { type CellStatus, isGood, type Outcome } from '../events.ts';
-import { MACHINE_LISTS } from '../plan/variables.ts';
+import { contentsOf } from '../plan/variables.ts';
 import type { Entry, RunRecord } from './history.ts';
 
 /** What a cell was proven with. Several in a row are the versions that others were built on. */
@@ -16,7 +16,7 @@ export interface Version {
 
 export interface Folded {
   /** As the last ended run left it. */
-  settled: Exclude<CellStatus, 'running' | 'hands' | 'stale'>;
+  settled: Exclude<CellStatus, 'running' | 'hands' | 'stale' | 'skipped'>;
   reason: string;
   /** The run that goes on now. */
   current?: RunRecord;
@@ -96,27 +96,10 @@ function durationOf(run: RunRecord): number | undefined {
   return run.exited?.durationMs;
 }
 
-/**
- * Where the runner keeps its things says nothing about what a step builds: a state directory that was moved or
- * restored elsewhere brings all of it along. Nor does it matter who serves the mirror: each file has its digest.
- */
-export const PATH_VARIABLES = new Set([
-  'KFS_HOME',
-  'KFS_STATE',
-  'KFS_PKI',
-  'KFS_PLAN',
-  'KFS_SSH_CONFIG',
-  'KFS_BOOK',
-  'KFS_MIRROR',
-]);
-
 /** Names whose values differ, of those that `now` has. */
 export function differing(before: Record<string, string>, now: Record<string, string>): string[] {
-  return Object.keys(now).filter(name => !PATH_VARIABLES.has(name) && before[name] !== now[name]);
+  return Object.keys(now).filter(name => contentsOf(name) !== 'location' && before[name] !== now[name]);
 }
-
-/** Which version of a program there is, which build of it, and how many copies Ceph keeps of the same data. */
-const REPLACEMENTS = /^KFS_(VERSION|BUILD)_|^KFS_CEPH_COPIES$/;
 
 /**
  * Of these, the names that matter to what stands on the step. A step that lists machines must be told of a new one;
@@ -124,11 +107,10 @@ const REPLACEMENTS = /^KFS_(VERSION|BUILD)_|^KFS_CEPH_COPIES$/;
  * version or build takes the place of the old one: who installs or starts it does so again, and nobody else has to.
  */
 export function invalidating(before: Record<string, string>, now: Record<string, string>): string[] {
-  return differing(before, now).filter(
-    name =>
-      !REPLACEMENTS.test(name) &&
-      !(MACHINE_LISTS.has(name) && joinedOrLeft(itemsOf(before[name]), itemsOf(now[name]))),
-  );
+  return differing(before, now).filter(name => {
+    const contents = contentsOf(name);
+    return contents === 'machines' ? !joinedOrLeft(itemsOf(before[name]), itemsOf(now[name])) : !contents;
+  });
 }
 
 const itemsOf = (list = ''): string[] => list.split(/[ ,]/).filter(Boolean);

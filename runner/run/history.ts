@@ -2,6 +2,7 @@
  * The journal's events, folded into runs by cell. Pure: events in, records out; which of them count for a
  * subject as it is now is decided by identity.
  */
+
 import type {
   CellAccepted,
   JournalEvent,
@@ -11,6 +12,7 @@ import type {
   RunHands,
   RunStarted,
 } from '../events.ts';
+import { isGood } from '../events.ts';
 import type { Recorded } from '../journal/journal.ts';
 
 export interface RunRecord {
@@ -56,6 +58,14 @@ export class History {
 
   entries(step: string, subject: string): Entry[] {
     return this.#entries.get(key(step, subject)) ?? [];
+  }
+
+  /** The journal's position at which a cell was first proven, on any installation of its machine. */
+  firstProof(step: string, subject: string): number | undefined {
+    const first = this.entries(step, subject).find(
+      ({ run }) => run?.finished && isGood(run.finished.outcome),
+    );
+    return first?.run?.finished?.seq;
   }
 
   machine(name: string): { identity: string; bootId: string } | undefined {

@@ -5,9 +5,9 @@ import type { SeriesOptions } from './runner.ts';
 import { testBook, testPlan } from './testing/book.ts';
 import { linesOf, openDesk } from './testing/desk.ts';
 
-const turns = (text: string, inTurn = true) =>
+const turns = (text: string) =>
   testBook({
-    a: { 'step:restart': { for: 'etcd', text, check: 'grep -q "^up $KFS_MACHINE$" log\n', inTurn } },
+    a: { 'step:restart': { for: 'etcd', text, check: 'grep -q "^up $KFS_MACHINE$" log\n', turn: 'restart' } },
     b: { 'step:after': { for: 'etcd', text: 'touch $KFS_MACHINE\n', check: 'test -e $KFS_MACHINE\n' } },
   });
 const SLOWLY = 'echo "down $KFS_MACHINE" >>log\nsleep 0.3\necho "up $KFS_MACHINE" >>log\n';
@@ -39,11 +39,11 @@ test('no machine is interrupted on purpose after another one has failed', async 
   const manifest = testBook({
     a: {
       'gate:recovered': { for: 'etcd', text: 'test $KFS_MACHINE != n2\n' },
-      'event:drill': { on: 'etcd', text: 'true\n', inTurn: true },
+      'event:drill': { on: 'etcd', text: 'true\n', turn: 'drill', drill: true },
     },
   });
   const desk = await openDesk(t, { manifest, plan: PLAN });
-  const results = await desk.runner.series({ what: [] }, RUN);
+  const results = await desk.runner.series({ what: [], drills: true }, RUN);
   assert.deepEqual(
     results.filter(({ step }) => step === 'drill').map(({ subject, reason }) => `${subject}: ${reason}`),
     ['n1', 'n3'].map(name => `${name}: this step interrupts a machine, and an earlier step failed on n2`),

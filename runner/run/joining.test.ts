@@ -9,7 +9,7 @@ import { CHECKOUT, statePaths } from '../state.ts';
 import { Cells } from './derive.ts';
 import { inputsOf } from './environment.ts';
 import { History } from './history.ts';
-import { joining, leaving } from './joining.ts';
+import { joining } from './joining.ts';
 import { Book, type CellRef, hostOf } from './subjects.ts';
 import { CHECK, testBook, testPlan } from './testing/book.ts';
 import { everythingDone } from './testing/finished.ts';
@@ -57,7 +57,7 @@ const told = (cells: CellRef[]) => cells.map(({ step, subject }) => `${step} ${s
 test('a worker gets what the other machines have, and no finished machine is touched but by what lists them all', async () => {
   const manifest = await compileBook(CHECKOUT);
   const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, WORKER)];
-  const cells = told(joining(cluster(manifest, three, four), ['n4'])());
+  const cells = told(joining(cluster(manifest, three, four), ['n4']).cells);
   for (const step of ['trust-machines', 'os-config', 'os-install', 'ceph-osd', 'node-kubelet'])
     assert.ok(cells.includes(`${step} n4`), step);
   for (const step of ['trust-ssh', 'node-token']) assert.ok(cells.includes(`${step} workstation`), step);
@@ -73,7 +73,7 @@ test('a stick that could not be made holds up no machine that installed itself, 
   const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, WORKER)];
   const at = cluster(manifest, three, four, [], failedRun('os-stick'));
   assert.equal(at.cells().cell({ step: 'os-stick', subject: 'workstation' })?.status, 'failed');
-  const cells = told(joining(at, ['n4'])());
+  const cells = told(joining(at, ['n4']).cells);
   assert.deepEqual(
     cells.filter(cell => cell.startsWith('os-install ')),
     ['os-install n4'],
@@ -87,7 +87,7 @@ test('beside a new machine, one that comes back with a blank disk gets everythin
   const [four, five] = [testPlan(ALL, ALL, ALL, WORKER), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
   const blank = { type: 'machine.seen', at: 0, machine: 'n4', identity: 'blank', bootId: '' } as const;
   const at = cluster(manifest, four, five, [], [blank], { n4: 'former' });
-  const cells = told(joining(at, ['n4', 'n5'])());
+  const cells = told(joining(at, ['n4', 'n5']).cells);
   for (const cell of ['ceph-osd n4', 'ceph-osd n5', 'node-token workstation', 'node-approver n1'])
     assert.ok(cells.includes(cell), cell);
 });
@@ -99,7 +99,7 @@ test('a machine that comes back gets a valid token, although the plan is the sam
   // Also in a cluster from an edition that didn't have the step.
   for (const except of [[], ['node-token-again']]) {
     const at = cluster(manifest, four, four, except, [blank], { n4: 'former' });
-    assert.ok(told(joining(at, ['n4'])()).includes('node-token-again n4'));
+    assert.ok(told(joining(at, ['n4']).cells).includes('node-token-again n4'));
     assert.deepEqual(at.cells().unproven(at.book.step('node-approver')!, 'n1'), []);
   }
 });
@@ -108,7 +108,7 @@ test('a blank first machine joins the others, without the experiments, and waits
   const three = testPlan(ALL, ALL, ALL);
   const blank = { type: 'machine.seen', at: 0, machine: 'n1', identity: 'blank', bootId: '' } as const;
   const at = cluster(await compileBook(CHECKOUT), three, three, [], [blank], { n1: 'former' });
-  const refs = joining(at, ['n1'])();
+  const refs = joining(at, ['n1']).cells;
   const cells = told(refs);
   for (const step of ['etcd-first-again', 'ceph-first-again', 'control-first-again', 'storage-block-image'])
     assert.ok(cells.includes(`${step} n1`), step);
@@ -133,7 +133,7 @@ test('a new machine with the name of one that was taken out is as new to the oth
     at.history.add(2e6 + index, 'run' in event ? { ...event, run: `again-${event.run}` } : event);
   });
   at.history.add(3e6, { type: 'machine.seen', at: 0, machine: 'n4', identity: 'new', bootId: '' });
-  const cells = told(joining(at, ['n4'])());
+  const cells = told(joining(at, ['n4']).cells);
   for (const cell of ['ceph-osd n4', 'node-token workstation', 'node-approver n1'])
     assert.ok(cells.includes(cell), cell);
 });
@@ -141,10 +141,11 @@ test('a new machine with the name of one that was taken out is as new to the oth
 test('machines that join the first one get what only new machines need, and nothing of the chapters after that', async () => {
   const manifest = await compileBook(CHECKOUT);
   const at = cluster(manifest, testPlan(ALL), testPlan(ALL, ALL, ALL));
-  const cells = told(joining(at, ['n2', 'n3'])());
+  const cells = told(joining(at, ['n2', 'n3']).cells);
   for (const step of ['etcd-join', 'ceph-admin-key', 'ceph-monitor-join'])
     assert.ok(cells.includes(`${step} n3`), step);
-  assert.ok(!cells.some(cell => /^(scale|drill)-/.test(cell)));
+  for (const cell of ['scale-etcd-first n1', 'scale-api-first n2']) assert.ok(cells.includes(cell), cell);
+  assert.ok(cells.every(cell => at.book.step(cell.split(' ')[0]!)!.chapter.startsWith('one-machine/')));
 });
 
 const BOOK = testBook({
@@ -163,30 +164,30 @@ test('a machine that comes back to a cluster of two gets what there was no need 
   const end = manifest.chapters.findIndex(({ slug }) => slug === 'one-machine/proof');
   const ahead = manifest.chapters.slice(end + 1).flatMap(({ steps }) => steps);
   const at = cluster(manifest, testPlan(ALL), two, ahead);
-  assert.ok(told(joining(at, ['n2'])()).includes('ceph-osd-former n2'));
+  assert.ok(told(joining(at, ['n2']).cells).includes('ceph-osd-former n2'));
 });
 
 test('what the reader has not reached yet, and drills that need a person, stay for him', () => {
   const at = cluster(BOOK, testPlan(ALL), testPlan(ALL, WORKER), ['later']);
-  assert.deepEqual(told(joining(at, ['n2'])()), ['list workstation', 'install n2', 'tune n2']);
+  assert.deepEqual(told(joining(at, ['n2']).cells), ['list workstation', 'install n2', 'tune n2']);
 });
 
 test('what failed while a machine joined is tried again, on other machines too', () => {
   const at = cluster(BOOK, testPlan(ALL), testPlan(ALL, WORKER), [], failedRun('list'));
-  assert.ok(told(joining(at, ['n2'])()).includes('list workstation'));
+  assert.ok(told(joining(at, ['n2']).cells).includes('list workstation'));
 });
 
 test('what knows the first of two new machines, because something has interrupted them, learns of the second', async () => {
   const manifest = await compileBook(CHECKOUT);
   const [four, five] = [testPlan(ALL, ALL, ALL, WORKER), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
-  const cells = told(joining(cluster(manifest, four, five), ['n4', 'n5'])());
+  const cells = told(joining(cluster(manifest, four, five), ['n4', 'n5']).cells);
   assert.ok(cells.includes('node-approver n1'), cells.join(', '));
 });
 
 test('a machine that joins alone gets its config, although another one is still missing', async () => {
   const manifest = await compileBook(CHECKOUT);
   const at = cluster(manifest, testPlan(ALL), testPlan(ALL, ALL, ALL));
-  const cells = told(joining(at, ['n2'])());
+  const cells = told(joining(at, ['n2']).cells);
   for (const cell of ['trust-services workstation', 'trust-ssh workstation', 'etcd-alone n1', 'os-config n2'])
     assert.ok(cells.includes(cell), cell);
   assert.ok(!cells.some(cell => cell.endsWith(' n3')));
@@ -199,7 +200,7 @@ test('a machine gets its config, although one that has its own already is still 
   const onFourth = book
     .cells()
     .filter(({ step, subject }) => subject === 'n4' && hostOf(book.step(step)!, subject) === 'n4');
-  const cells = told(joining(cluster(manifest, four, five, told(onFourth)), ['n5'])());
+  const cells = told(joining(cluster(manifest, four, five, told(onFourth)), ['n5']).cells);
   assert.ok(cells.includes('trust-ssh workstation') && cells.includes('os-config n5'), cells.join(', '));
 });
 
@@ -207,7 +208,7 @@ test('a gate that waits for all machines holds up none while another is still mi
   const manifest = await compileBook(CHECKOUT);
   const [three, five] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
   const at = cluster(manifest, three, five);
-  const isAsked = (...names: string[]) => told(joining(at, names)()).includes('scale-nodes workstation');
+  const isAsked = (...names: string[]) => told(joining(at, names).cells).includes('scale-nodes workstation');
   assert.deepEqual([isAsked('n4'), isAsked('n4', 'n5')], [false, true]);
 });
 
@@ -215,7 +216,7 @@ for (const off of ['n1', 'n2', 'n4'])
   test(`a worker joins while ${off} is off: no step runs there, logs in there, or waits for one that does`, async () => {
     const [four, five] = [testPlan(ALL, ALL, ALL, WORKER), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
     const at = cluster(await compileBook(CHECKOUT), four, five);
-    const left = joining(at, ['n5']);
+    const left = (absent: string[]) => joining(at, ['n5'], absent).cells;
     const done = everythingDone(at.book, five);
     for (const ref of left([off])) {
       const step = at.book.step(ref.step)!;
@@ -233,7 +234,7 @@ for (const off of ['n1', 'n2', 'n4'])
     assert.equal(at.cells().cell({ step: 'scale-block-driver', subject: 'n5' })?.status, 'done');
   });
 
-test('what was stale before the machine came stays stale', () => {
+test('what was stale before the machine came stays stale, unless the machine needs it', () => {
   const old = testPlan(ALL);
   const { steps, ...rest } = BOOK;
   const changed = {
@@ -243,20 +244,20 @@ test('what was stale before the machine came stays stale', () => {
   const at = cluster(BOOK, old, testPlan(ALL, WORKER));
   const book = new Book(changed, at.book.plan);
   const now = { ...at, book, cells: () => at.cellsUnder(book) };
-  const cells = told(joining(now, ['n2'])());
+  const cells = told(joining(now, ['n2']).cells);
   assert.ok(!cells.includes('tune n1') && cells.includes('tune n2'), cells.join(', '));
 });
 
 test('when a machine leaves, only what lists the machines is done again', () => {
   const [both, one] = [testPlan(ALL, WORKER), testPlan(ALL)];
-  assert.deepEqual(told(leaving(cluster(BOOK, both, one), both)()), ['list workstation']);
+  assert.deepEqual(told(joining(cluster(BOOK, both, one), []).cells), ['list workstation']);
 });
 
 test('a machine that joins a cluster after its drills is not made to fail', async () => {
   const manifest = await compileBook(CHECKOUT);
   const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, ['control', 'node'])];
   const events = new Set(manifest.steps.flatMap(({ id, kind }) => (kind === 'event' ? [id] : [])));
-  const cells = joining(cluster(manifest, three, four), ['n4'])();
+  const cells = joining(cluster(manifest, three, four), ['n4']).cells;
   assert.deepEqual(told(cells.filter(({ step }) => events.has(step))), [
     'os-reboot n4',
     'node-token-again n4',

@@ -1,114 +1,73 @@
 /**
- * What the book has for machines that join a cluster: the steps that were done for others of their kind, and what the
- * others must do again because there are more machines now. When machines leave, only the latter. What the reader
- * hasn't reached yet stays for him, and so does what was stale before.
+ * Selects the cells that bring the cluster in line with the machines of the plan, as far as the reader has come in the
+ * book. Without new machines, that's what is left after a removal, or for a machine that was off.
  */
 import type { Step } from '../book/manifest.ts';
-import type { Plan } from '../plan/plan.ts';
+import { followsMachines } from '../plan/variables.ts';
+import { type Closed, closeUnderNeeds } from './closure.ts';
 import type { Core } from './core.ts';
-import { latest } from './fold.ts';
-import { identityByName } from './history.ts';
-import { asksForAll } from './needs.ts';
-import { Book, type CellRef, hostOf, keyOf } from './subjects.ts';
+import { differing, latest } from './fold.ts';
+import { reachedSteps } from './reached.ts';
+import { Book, type CellRef, hostOf } from './subjects.ts';
 
-const UNFINISHED: ReadonlySet<string> = new Set(['failed', 'interrupted', 'lost']);
+type Rule = (step: Step, ref: CellRef) => boolean;
 
-/** Each call gives the cells that are left, in the book's order: steps make others stale. */
+/** Ask again after the cells have run, because steps make others stale. Nothing waits for the machines that are `off`. */
 export function joining(
-  core: Pick<Core, 'book' | 'cells' | 'cellsUnder' | 'history'>,
+  core: Pick<Core, 'book' | 'cells' | 'history'>,
   names: string[],
-): (off?: string[]) => CellRef[] {
-  const isNew = ({ subject }: CellRef) => names.includes(subject);
-  // Others on which nothing has run are as new, and have made the same steps stale.
-  const before = core.cells();
-  const begun = new Set(
-    core.book.cells().flatMap(ref => {
-      const isThere = hostOf(core.book.step(ref.step)!, ref.subject) === ref.subject;
-      return isThere && latest(before.folded(ref)) ? [ref.subject] : [];
-    }),
-  );
-  // One that hasn't come yet must not hold up these.
-  const isLate = core.book.plan?.machines.some(({ name }) => !names.includes(name) && !begun.has(name));
-  // The others know a machine that comes back, unless it was taken out of the cluster before; and of several new ones they
-  // know the first, if something has interrupted its joining.
-  const planned = core.book.plan?.machines.flatMap(({ name }) => (names.includes(name) ? [name] : [])) ?? [];
-  const former = names.filter(name => wasThere(core, name));
-  const firsts = planned.map((_name, at) => planned.slice(0, at));
-  const staleWithout = (known: string[], there: Set<string>) => {
-    const machines = core.book.plan?.machines.filter(({ name }) =>
-      (names.includes(name) ? known : [...there]).includes(name),
-    );
-    return staleSince(core, core.book.plan && { ...core.book.plan, machines: machines ?? [] });
-  };
-  // One that is late may have its config already: then the others know it.
-  const all = new Set(core.book.plan?.machines.map(({ name }) => name));
-  const since = [...firsts, ...(former.length > 0 ? [former] : [])].flatMap(known =>
-    (isLate ? [begun, all] : [begun]).map(there => staleWithout(known, there)),
-  );
-  const changed = (ref: CellRef) => since.some(isChanged => isChanged(ref));
-  return (off = []) => {
-    const cells = core.cells();
-    const { steps, chapters } = core.book.manifest;
-    const order = steps.map(({ id }) => id);
-    const wasDone = (ref: CellRef) => latest(cells.folded(ref)) !== undefined;
-    return core.book.cells().filter(ref => {
-      const step = core.book.step(ref.step)!;
-      // The machine is installed already.
-      if (step.byHand) return false;
-      if (!isNew(ref)) {
-        // What happened once isn't repeated for others, and nobody is asked to install another one again.
-        if (step.kind === 'event' || step.handsMs !== undefined) return false;
-        if (off.includes(ref.subject) || ((isLate || off.length > 0) && asksForAll(step))) return false;
-        // What was begun for the new machine and failed is no longer stale, but still left.
-        return changed(ref) || (wasDone(ref) && UNFINISHED.has(cells.cell(ref)?.status ?? ''));
-      }
-      if (cells.cell(ref)?.status === 'done' || isDrill(step, steps) || isLesson(step)) return false;
-      const others = (id: string) => core.book.subjects(id).filter(subject => !names.includes(subject));
-      const doneForOthers = (id: string) => others(id).some(subject => wasDone({ step: id, subject }));
-      if (doneForOthers(step.id)) return true;
-      // The reader went past it with a single machine, for which it isn't.
-      if (step.several)
-        return below(chapters.find(own => own.steps.includes(step.id))!.steps, step).some(doneForOthers);
-      // What only new machines need was never done for others, so what stands below it tells how far the reader is.
-      return others(step.id).length === 0 && below(order, step).some(doneForOthers);
-    });
-  };
-}
+  off: string[] = [],
+): Closed {
+  const { book } = core;
+  const cells = core.cells();
+  const others = book.plan?.machines.filter(({ name }) => !names.includes(name)) ?? [];
+  const begun = begunMachines(core);
+  const absent = others.map(({ name }) => name).filter(name => off.includes(name) || !begun.has(name));
+  const members = others.filter(({ name }) => begun.has(name));
+  const before = new Book(book.manifest, book.plan && { ...book.plan, machines: members });
+  const reached = reachedSteps(core, before);
 
-const below = (steps: string[], { id }: Step): string[] => steps.slice(steps.indexOf(id) + 1);
+  const isForNewMachine: Rule = (step, { subject }) => names.includes(subject) && reached.has(step.id);
+  const appliesOnlyNow: Rule = (step, { subject }) =>
+    names.length > 0 && reached.has(step.id) && !before.subjects(step.id).includes(subject);
+  const listsOtherMachines: Rule = (step, ref) => {
+    const proof = latest(cells.folded(ref));
+    if (step.kind === 'event' || proof?.digest !== step.digest) return false;
+    const changed = differing(proof.inputs, cells.inputs(step, ref.subject));
+    return changed.length > 0 && changed.every(followsMachines);
+  };
 
-/** Whether steps ran on another machine of this name. */
-function wasThere({ book, history }: Pick<Core, 'book' | 'history'>, name: string): boolean {
-  const own = [history.identity(name), identityByName(name)];
-  return book
+  const isOptional: Rule = step => Boolean(step.drill || step.lesson || step.byHand);
+  const waitsForAbsent: Rule = (step, { subject }) =>
+    absent.includes(subject) || (step.allMachines === true && absent.length > 0);
+  // A new machine's installation is only checked. Any other work by hand needs somebody who is there.
+  const needsHands: Rule = (step, { subject }) =>
+    step.handsMs !== undefined && (step.kind === 'event' || !names.includes(subject));
+  // Switching on a new machine must not erase or upgrade the others.
+  const disturbsMember: Rule = (step, ref) =>
+    !names.includes(ref.subject) &&
+    (step.destroys !== undefined ||
+      (step.turn !== undefined && !listsOtherMachines(step, ref) && !appliesOnlyNow(step, ref)));
+
+  const any =
+    (...rules: Rule[]) =>
+    (ref: CellRef) =>
+      rules.some(rule => rule(book.step(ref.step)!, ref));
+  const isWanted = any(isForNewMachine, appliesOnlyNow, listsOtherMachines);
+  const isExcluded = any(isOptional, waitsForAbsent, needsHands, disturbsMember);
+  const wanted = book
     .cells()
-    .filter(({ subject }) => subject === name)
-    .flatMap(({ step, subject }) => history.entries(step, subject))
-    .some(({ run }) => run && [...run.identities].some(identity => !own.includes(identity)));
+    .filter(ref => isWanted(ref) && !isExcluded(ref) && cells.cell(ref)?.status !== 'done');
+  return closeUnderNeeds(book, cells, wanted, isExcluded);
 }
 
-/** The same for those that stay, after machines were removed from the plan that was there before. */
-export function leaving(core: Pick<Core, 'book' | 'cells' | 'cellsUnder'>, before: Plan): () => CellRef[] {
-  const changed = staleSince(core, before);
-  return () => core.book.cells().filter(changed);
+/** The machines on which a step has run. A config on the workstation doesn't count. */
+function begunMachines(core: Pick<Core, 'book' | 'cells'>): Set<string> {
+  const cells = core.cells();
+  const ran = core.book
+    .cells()
+    .filter(
+      ref => hostOf(core.book.step(ref.step)!, ref.subject) === ref.subject && latest(cells.folded(ref)),
+    );
+  return new Set(ran.map(({ subject }) => subject));
 }
-
-/** Whether a cell is stale now and wasn't under another plan. */
-function staleSince(core: Pick<Core, 'book' | 'cells' | 'cellsUnder'>, plan: Plan | null) {
-  const stale = new Set(
-    core
-      .cellsUnder(new Book(core.book.manifest, plan))
-      .all()
-      .flatMap(cell => (cell.status === 'stale' ? [keyOf(cell)] : [])),
-  );
-  return (ref: CellRef): boolean => core.cells().cell(ref)?.status === 'stale' && !stale.has(keyOf(ref));
-}
-
-/** An event on a page where somebody pulls the plugs of machines. An installation by hand is no event. */
-const isDrill = ({ kind, page }: Step, steps: Step[]): boolean =>
-  kind === 'event' &&
-  steps.some(other => other.page === page && other.kind === 'event' && other.handsMs !== undefined);
-
-/** What the reader has looked at or tried on the first machine. A replacement for it is complete without that. */
-const isLesson = ({ kind, on, for: role, several }: Step): boolean =>
-  (role ?? on) === 'first' && (kind === 'show' || (kind === 'event' && !several));

@@ -38,7 +38,7 @@ export async function look(active: ActiveRun, script: string): Promise<Looked | 
   }
 }
 
-function asLooked({ status, output, timedOut }: Captured): Looked {
+export function asLooked({ status, output, timedOut }: Captured): Looked {
   const holds = status === 0 && !timedOut;
   const line = lastLine(output);
   const why = timedOut ? "it didn't end in time" : `exit status ${status}`;

@@ -22,10 +22,6 @@ export function needsOf(book: Book, step: Step, subject: string): Need[] {
   return needs;
 }
 
-/** Whether a gate waits for each machine of a list. */
-export const asksForAll = ({ kind, variables }: Step): boolean =>
-  kind === 'gate' && variables.some(name => name.endsWith('_MACHINES'));
-
 const remembered = new WeakMap<Book, Map<string, Need[]>>();
 
 const findNeeds = (book: Book, step: Step, subject: string): Need[] =>

@@ -47,7 +47,7 @@ test('a changed text can be accepted without running it, and only when it is sta
   const { digest } = changed.steps[0]!;
   assert.throws(() => desk.runner.accept('make', 'workstation', digest), { code: 'step-changed' });
   desk.runner.setManifest(changed);
-  desk.runner.accept('make', 'workstation', digest);
+  await desk.runner.accept('make', 'workstation', digest);
   assert.equal(desk.status('make'), 'done');
   assert.throws(() => desk.runner.accept('make', 'workstation', digest), { code: 'refused' });
   assert.deepEqual(linesOf(desk, 'made'), ['made']);

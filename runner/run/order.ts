@@ -8,10 +8,12 @@ import { ofLab } from '../plan/plan.ts';
 import type { ActiveRun, Verdict } from './active-run.ts';
 import { refusal } from './conclude.ts';
 import type { Core } from './core.ts';
+import { ONLY_IN_LAB } from './derive.ts';
 import { follow, start, unheard, verdictOf } from './execute.ts';
 import { flushSubject } from './flush.ts';
 import { waitForHands } from './hands.ts';
 import type { RunRecord } from './history.ts';
+import { inTurn } from './in-turn.ts';
 import { checkFailed, type Looked, look, recordLook, settle, silence } from './look.ts';
 import { see, waitForBoot } from './machine-seen.ts';
 import { NEVER_STARTED, saysNeverStarted } from './never-started.ts';
@@ -33,6 +35,7 @@ const STOPPED: Verdict = { outcome: 'stopped', reason: 'you stopped the step' };
 /** A new run, from its beginning. */
 export async function work(core: Core, active: ActiveRun, asked: Asked): Promise<Verdict> {
   const { step, fields } = active;
+  if (core.book.skips(step)) return { outcome: 'refused', reason: ONLY_IN_LAB };
   if (step.kind === 'gate') return gate(core, active);
   if (fields.mode === 'check') return recheck(core, active);
   const rehearsal = refuseRehearsal(core, active);
@@ -44,9 +47,11 @@ export async function work(core: Core, active: ActiveRun, asked: Asked): Promise
   if (unprepared) return refusal(unprepared);
   const unconfirmed = confirmation(core, active, asked);
   if (unconfirmed) return unconfirmed;
-  if (step.handsMs !== undefined) return (await waitForHands(core, active)) ?? after(core, active);
-  await fields.stay.lock(active.signal);
-  return (await start(core, active)) ?? (await onHost(core, active));
+  return inTurn(core, active, async () => {
+    if (step.handsMs !== undefined) return (await waitForHands(core, active)) ?? after(core, active);
+    await fields.stay.lock(active.signal);
+    return (await start(core, active)) ?? (await onHost(core, active));
+  });
 }
 
 /** A run that was shipped: to its end, through the restart if it makes one, to the check after. */

@@ -64,6 +64,11 @@ export async function endOfOthersLeft(core: Core, mine: Step, host: string, by: 
   const ended = by === 'cli' ? left : left.filter(active => !waiting.includes(active));
   if (by === 'cli') await Promise.allSettled(waiting.map(active => active.stop(false)));
   await Promise.allSettled(ended.map(({ run }) => core.results.get(run)));
+  // In `kfs start`, what an earlier command has left is this runner's own.
+  const own = [...core.active.values()].filter(
+    active => by === 'cli' && active.host === host && active.step.id !== mine.id && active.onHost,
+  );
+  await Promise.allSettled(own.map(({ result }) => result));
 }
 
 /** Follows an earlier runner's run to its end. `looked` is called when the host has answered. */

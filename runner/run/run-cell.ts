@@ -1,4 +1,5 @@
 /** One run from the request to its last event: admitted, recorded as started, worked, recorded as finished. */
+
 import { randomBytes } from 'node:crypto';
 import { KfsError } from '../../base/errors.ts';
 import type { Step } from '../book/manifest.ts';
@@ -12,6 +13,7 @@ import { type Asked, work } from './order.ts';
 import { leftOn, rejoin, resume } from './resume.ts';
 import type { RunRequest, RunResult } from './runner.ts';
 import { hostOf } from './subjects.ts';
+import { leftInTurn } from './turns.ts';
 import { unprovenNeed } from './unproven-need.ts';
 
 /** What a job sees when nobody looks, or before a page has said its size. */
@@ -28,6 +30,12 @@ export async function runCell(core: Core, request: RunRequest & Asked): Promise<
     const left = unfinished(core, request);
     if (left !== undefined) return await rejoin(core, left);
     if (leftOn(core, hostOf(step, request.subject))) await resume(core);
+    // An earlier runner may have left another machine in its turn.
+    const earlier =
+      step.turn === undefined
+        ? []
+        : leftInTurn(core).filter(({ run }) => !core.active.has(run) || core.results.has(run));
+    if (earlier.length > 0) await Promise.all(earlier.map(({ run }) => rejoin(core, run)));
     return await occupy(core, request, step, run);
   } catch (error) {
     if (!(error instanceof KfsError)) throw error;
@@ -85,9 +93,10 @@ async function occupy(core: Core, request: RunRequest & Asked, step: Step, run: 
   try {
     const obstacle = await approach(core, active).catch(asObstacle);
     recordStart(core, active, request.by);
-    return await conclude(core, active, async () =>
+    active.result = conclude(core, active, async () =>
       obstacle ? refusal(obstacle) : work(core, active, request),
-    );
+    ).finally(() => core.active.delete(run));
+    return await active.result;
   } finally {
     core.active.delete(run);
     stay.leave();

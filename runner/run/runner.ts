@@ -7,6 +7,7 @@ import type { Manifest } from '../book/manifest.ts';
 import type { Cell, Outcome, RunEvent, RunMode } from '../events.ts';
 import type { Machine, Size } from '../machine/machine.ts';
 import type { Plan } from '../plan/plan.ts';
+import type { Closed } from './closure.ts';
 import type { CellRef } from './subjects.ts';
 
 export interface RunRequest {
@@ -45,10 +46,16 @@ export interface Selection {
   to?: string;
   /** Only what is stale. */
   stale?: boolean;
+  /** Also the drills that aren't named, on real machines. */
+  drills?: boolean;
   /** Only these subjects. */
   subjects?: string[];
   /** Only these cells, without naming their steps: what has happened once doesn't happen again. */
   cells?: CellRef[];
+}
+
+export interface Previewed extends CellRef {
+  destroys?: string;
 }
 
 export interface SeriesOptions {
@@ -69,11 +76,15 @@ export interface SeriesOptions {
   /** Of the terminal that it is shown on. */
   size?: Size;
   signal?: AbortSignal;
+  /** Called if the series runs in `kfs start` and somebody stops it there. */
+  onStop?: () => void;
   /** Called with each step when it has ended on all its subjects; the next one waits for it. */
   ended?: (step: string, signal?: AbortSignal) => Promise<void>;
 }
 
 export interface Runner {
+  /** The steps run in `kfs start`, which owns the state directory. */
+  readonly attached?: boolean;
   manifest(): Manifest;
   /** A new manifest after the book changed on disk; cells are derived anew. */
   setManifest(manifest: Manifest): void;
@@ -98,23 +109,25 @@ export interface Runner {
   /** Runs in order, each step on all its subjects in parallel up to a limit. */
   series(selection: Selection, options: SeriesOptions): Promise<RunResult[]>;
   /**
-   * What the book has for machines that join a cluster: what was done for the others, and what must know of the new
-   * ones. Each call of the function gives what is left of it, without what would wait for the machines that are `off`.
+   * What is left to do for these new machines, and for the others because machines have joined or left. Nothing waits
+   * for the machines that are `off`.
    */
-  joining(machines: string[]): (off?: string[]) => CellRef[];
+  joining(machines: string[], off?: string[]): Closed;
   /** Other machines get these names, so what was done on the former ones no longer counts. */
   forget(machines: string[]): Promise<void>;
-  /** What must know that machines have left the plan that was there before. */
-  leaving(before: Plan): () => CellRef[];
-  /** What `series` would run: for `--dry-run` and for confirmation. */
-  preview(selection: Selection): { step: string; subject: string; destroys?: string }[];
+  /** What `series` would run. */
+  preview(selection: Selection): Previewed[];
+  /** Of that, the cells for which the reader must type the machine's name. */
+  destroying(selection: Selection): Required<Previewed>[];
+  /** Tells a person which drills `series` would leave out. Empty if there are none. */
+  leftOut(selection: Selection): string;
   stop(run: string, force: boolean): Promise<void>;
   input(run: string, bytes: Uint8Array): Promise<void>;
   resize(run: string, size: Size): Promise<void>;
   /** The person did what the step asks for. */
   handsDone(run: string): void;
   /** Accepts a changed text or input without running it. */
-  accept(step: string, subject: string, digest: string): void;
+  accept(step: string, subject: string, digest: string): void | Promise<void>;
   /** Finds jobs that earlier runners left on the hosts, re-joins or collects them. Runs in the background once started. */
   resume(): Promise<void>;
   /** Bytes of a run's transcript from an offset on; live runs too (what is there now). */

@@ -1,6 +1,6 @@
 /** From what was asked for (steps, pages, chapters, parts) to cells in the book's order. Pure but for the cells' state. */
 import type { Step } from '../book/manifest.ts';
-import { ofLab } from '../plan/plan.ts';
+import { ofLab, type Plan } from '../plan/plan.ts';
 import { chosenSteps } from './chosen.ts';
 import type { Cells } from './derive.ts';
 import { latest } from './fold.ts';
@@ -16,7 +16,9 @@ export interface Planned {
 
 /** Throws step-unknown for a name that the book does not have. */
 export function expand(book: Book, cells: Cells, selection: Selection): Planned[] {
-  const steps = chosenSteps(book.manifest, selection);
+  const steps = chosenSteps(book.manifest, selection).filter(
+    step => !book.skips(step) && !isUnaskedDrill(step, book.plan, selection),
+  );
   const named = new Set(selection.what);
   const outdated = selection.stale ? staleAndNew(book, cells) : undefined;
   const planned = steps.map(step => ({
@@ -30,6 +32,35 @@ export function expand(book: Book, cells: Cells, selection: Selection): Planned[
     named: named.has(step.id),
   }));
   return oneOfEachAlternative(cells, planned, ofLab(book.plan)).filter(({ subjects }) => subjects.length > 0);
+}
+
+/** On real machines, a drill runs only by its own name, by its page's, or with `drills`. */
+export const isUnaskedDrill = (
+  { id, page, drill }: Step,
+  plan: Plan | null,
+  { what, from, to, drills }: Selection,
+): boolean =>
+  drill === true && !drills && !ofLab(plan) && ![...what, from, to].includes(id) && !what.includes(page);
+
+/** Tells a person which drills a selection leaves out. Empty if there are none. */
+export function leftOut(book: Book, cells: Cells, selection: Selection): string {
+  const isOpen = (step: Step, subject: string) => {
+    const status = cells.cell({ step: step.id, subject })?.status;
+    return wanted(selection, step, subject) && (selection.stale ? status === 'stale' : status !== 'done');
+  };
+  const drills = chosenSteps(book.manifest, selection).filter(
+    step => step.drill && book.subjects(step.id).some(subject => isOpen(step, subject)),
+  );
+  const isUnasked = (step: Step) => isUnaskedDrill(step, book.plan, selection);
+  const pages = new Set(drills.filter(step => isUnasked(step) && !book.skips(step)).map(({ page }) => page));
+  const skipped = drills.filter(step => !isUnasked(step) && book.skips(step)).map(({ id }) => id);
+  return [
+    pages.size > 0 &&
+      `Drills are left out, because they cause faults on purpose. To do them, run their page (${[...pages].join(', ')}), or use \`kfs run --drills\`.`,
+    skipped.length > 0 && `Skipped, because only lab machines can do it: ${skipped.join(', ')}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function wanted(selection: Selection, step: Step, subject: string): boolean {

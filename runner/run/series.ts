@@ -1,14 +1,14 @@
-/** Many cells in the book's order: step after step, each on its subjects side by side. */
+/** Many cells in the book's order: step after step, each on its subjects side by side or in turn. */
 
 import { KfsError } from '../../base/errors.ts';
 import type { Step } from '../book/manifest.ts';
-import { isGood } from '../events.ts';
 import type { Core } from './core.ts';
 import { Failures } from './failures.ts';
 import { latest } from './fold.ts';
 import { endOfOthersLeft } from './resume.ts';
 import { newRunId, runCell } from './run-cell.ts';
-import type { RunResult, Selection, SeriesOptions } from './runner.ts';
+import type { Previewed, RunResult, Selection, SeriesOptions } from './runner.ts';
+import { runTurn, sideBySide, type Work } from './schedule.ts';
 import { expand, type Planned } from './selection.ts';
 import { hostOf } from './subjects.ts';
 
@@ -17,6 +17,8 @@ export interface SeriesSettings {
   parallel: number;
   /** Takes up a plan that has changed on disk, as a step of the book may change it; true when it had. */
   refreshPlan(): boolean;
+  /** Another way to run one cell, for a simulation. */
+  runCell?: typeof runCell;
 }
 
 /**
@@ -25,43 +27,36 @@ export interface SeriesSettings {
  */
 export async function runSeries(
   core: Core,
-  selection: Selection,
+  asked: Selection,
   options: SeriesOptions,
   settings: SeriesSettings,
 ): Promise<RunResult[]> {
+  // Checks cause no faults, so those of drills need no permission.
+  const selection = options.mode === 'check' ? { ...asked, drills: true } : asked;
   const results: RunResult[] = [];
   const aborted = new Promise<void>(resolve => {
     options.signal?.addEventListener('abort', () => resolve(), { once: true });
   });
   const failed = new Failures(core, options.keepGoing ?? false);
   let queued = expand(core.book, core.cells(), selection);
-  for (let each = queued.shift(); each && !options.signal?.aborted; each = queued.shift()) {
-    const planned = each;
-    const queue = each.subjects.filter(
-      subject => !failed.at(subject) && stillWanted(core, selection, options, planned, subject),
-    );
-    const inTurn = planned.step.inTurn === true && options.mode !== 'check';
-    const holdUp = (reason: string) => {
-      for (const waiting of queue.splice(0)) {
-        results.push(heldUp(planned.step, waiting, reason));
-        failed.take(results.at(-1)!);
-      }
-    };
-    const unwell = each.subjects.find(subject => failed.at(subject));
-    if (inTurn && unwell !== undefined && interrupts(planned.step, unwell))
-      holdUp(`this step interrupts a machine, and an earlier step failed on ${unwell}`);
-    const atOnce = inTurn ? 1 : settings.parallel;
-    const workers = Array.from({ length: Math.min(atOnce, queue.length) }, async () => {
-      for (let subject = queue.shift(); subject !== undefined; subject = queue.shift()) {
-        const result = await runOne(core, planned, subject, options);
-        results.push(result);
-        failed.take(result);
-        if (inTurn && !isGood(result.outcome))
-          holdUp(`the machines take turns with this step, and it failed on ${subject}`);
-        if (options.signal?.aborted) return;
-      }
-    });
-    const all = Promise.all(workers);
+  const work: Work = {
+    core,
+    parallel: settings.parallel,
+    options,
+    failed,
+    isWanted: (planned, subject) => stillWanted(core, selection, options, planned, subject),
+    run: (planned, subject) => runOne(core, planned, subject, options, settings.runCell ?? runCell),
+    record: result => {
+      results.push(result);
+      failed.take(result);
+    },
+  };
+  while (queued.length > 0 && !options.signal?.aborted) {
+    const { turn } = queued[0]!.step;
+    const isTurn = turn !== undefined && options.mode !== 'check' && !options.twice;
+    const end = isTurn ? queued.findIndex(({ step }) => step.turn !== turn) : 1;
+    const group = queued.splice(0, end < 0 ? queued.length : end);
+    const all = isTurn ? runTurn(work, group) : sideBySide(work, group[0]!);
     // What goes on after an abort is seen to its place by `close`: a start that was begun is recorded as that.
     const settled = all.then(
       () => {},
@@ -71,8 +66,9 @@ export async function runSeries(
     core.tidying.add(tracked);
     await Promise.race([all, aborted]);
     if (failed.endAll) break;
-    if (!options.signal?.aborted) await options.ended?.(planned.step.id, options.signal);
-    if (settings.refreshPlan()) queued = after(core, planned.step, selection);
+    for (const { step } of group)
+      if (!options.signal?.aborted) await options.ended?.(step.id, options.signal);
+    if (settings.refreshPlan()) queued = after(core, group.at(-1)!.step, selection);
   }
   // A copy: what goes on after an abort is not part of the answer.
   return [...results];
@@ -108,10 +104,13 @@ async function runOne(
   planned: Planned,
   subject: string,
   options: SeriesOptions,
+  run: typeof runCell,
 ): Promise<RunResult> {
   const { step } = planned;
   const { by, mode, prove, destroy, size, unattended } = options;
   const request = { step: step.id, subject, digest: step.digest, by, size, unattended };
+  const joined = await endOfSameCell(core, step, subject);
+  if (joined && options.mode !== 'check') return joined;
   const settled =
     options.mode === 'check'
       ? undefined
@@ -121,14 +120,29 @@ async function runOne(
   if (settled) return settled;
   // A step by itself is refused while another one is there; a series takes its turn.
   await endOfOthersLeft(core, step, hostOf(step, subject), by);
+  if (options.signal?.aborted)
+    return {
+      run: newRunId(),
+      step: step.id,
+      subject,
+      outcome: 'stopped',
+      reason: 'you stopped the steps',
+      durationMs: 0,
+    };
   const looksOnly = options.twice && step.kind === 'step';
-  return runCell(core, {
+  return run(core, {
     ...request,
     mode: looksOnly ? 'check' : mode,
     ...(prove && step.kind === 'step' && { prove }),
     ...(destroy?.includes(subject) && { confirm: subject }),
     ...(!planned.named && { keep: true }),
   });
+}
+
+/** The step may still run from a series that the reader has left. Its result then counts for this one. */
+function endOfSameCell(core: Core, { id }: Step, subject: string): Promise<RunResult> | undefined {
+  const runs = [...core.active.values()];
+  return runs.find(active => active.step.id === id && active.subject === subject && active.onHost)?.result;
 }
 
 /** An event happens once a digest, and when it is asked for by name. */
@@ -181,21 +195,6 @@ function again(core: Core, step: Step, subject: string, options: SeriesOptions):
   return stale === undefined ? undefined : wouldRun(step, subject, stale);
 }
 
-/** An event that the machines do to themselves in turn is a drill: the cluster bears it only while all others are well. */
-const interrupts = (step: Step, subject: string): boolean =>
-  step.kind === 'event' && hostOf(step, subject) === subject;
-
-/** What runs on the other machines must stay up until the one before them is well again. */
-const heldUp = (step: Step, subject: string, reason: string): RunResult => ({
-  run: newRunId(),
-  step: step.id,
-  subject,
-  outcome: 'refused',
-  code: 'needs-unproven',
-  reason,
-  durationMs: 0,
-});
-
 const wouldRun = (step: Step, subject: string, why: string): RunResult => ({
   run: newRunId(),
   step: step.id,
@@ -206,10 +205,7 @@ const wouldRun = (step: Step, subject: string, why: string): RunResult => ({
 });
 
 /** What `runSeries` would run. */
-export function preview(
-  core: Core,
-  selection: Selection,
-): { step: string; subject: string; destroys?: string }[] {
+export function preview(core: Core, selection: Selection): Previewed[] {
   return expand(core.book, core.cells(), selection).flatMap(({ step, subjects }) =>
     subjects.map(subject => ({
       step: step.id,
@@ -217,6 +213,18 @@ export function preview(
       ...(step.destroys !== undefined && { destroys: step.destroys }),
     })),
   );
+}
+
+/** The cells that would really destroy something. What a step has made stays, unless the step is named and stale. */
+export function destroying(core: Core, selection: Selection): Required<Previewed>[] {
+  return preview(core, selection).filter((ref): ref is Required<Previewed> => {
+    if (ref.destroys === undefined) return false;
+    const step = core.step(ref.step);
+    const named = selection.what.includes(step.id);
+    if (step.kind === 'event') return named || doneWithThisText(core, step, ref.subject) === undefined;
+    const isMade = ['done', 'drifted'].includes(core.cells().folded(ref).settled);
+    return !isMade || (named && core.cells().stale(ref) !== undefined);
+  });
 }
 
 /** Refuses options that contradict each other. */

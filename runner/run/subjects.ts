@@ -1,6 +1,6 @@
 /** Which subjects a step has under a plan, and on which host it runs for one. Pure. */
-import type { Manifest, Step } from '../book/manifest.ts';
-import { type Plan, subjectsOf } from '../plan/plan.ts';
+import type { Condition, Manifest, Step } from '../book/manifest.ts';
+import { ofLab, type Plan, subjectsOf } from '../plan/plan.ts';
 
 /** A step for a subject. */
 export interface CellRef {
@@ -11,13 +11,17 @@ export interface CellRef {
 /** Names a cell in a map or a set. */
 export const keyOf = ({ step, subject }: CellRef): string => `${step} ${subject}`;
 
+const MEETS: Record<Condition, (plan: Plan) => boolean> = {
+  several: plan => plan.machines.length > 1,
+  dhcp: plan => Boolean(plan.network.devices),
+};
+
+export const unmetCondition = ({ when }: Pick<Step, 'when'>, plan: Plan | null): Condition | undefined =>
+  when?.find(condition => !plan || !MEETS[condition](plan));
+
 /** With no plan only the workstation's own steps have one; with one machine, what is for several has none. */
-export function subjectsOfStep(
-  step: Pick<Step, 'on' | 'for' | 'several' | 'dhcp'>,
-  plan: Plan | null,
-): string[] {
-  if (step.dhcp && !plan?.network.devices) return [];
-  if (step.several && (plan?.machines.length ?? 0) < 2) return [];
+export function subjectsOfStep(step: Pick<Step, 'on' | 'for' | 'when'>, plan: Plan | null): string[] {
+  if (unmetCondition(step, plan)) return [];
   if (step.on === 'workstation' && step.for === undefined) return ['workstation'];
   return plan ? subjectsOf(plan, step.on === 'workstation' ? step.for! : step.on) : [];
 }
@@ -56,6 +60,11 @@ export class Book {
     return this.manifest.steps.flatMap(step =>
       this.subjects(step.id).map(subject => ({ step: step.id, subject })),
     );
+  }
+
+  /** Whether a step is a drill that only lab machines can do, and the plan has others. */
+  skips({ drill, labOnly }: Step): boolean {
+    return drill === true && labOnly === true && !ofLab(this.plan);
   }
 
   /** The alternatives of a step, itself among them; itself alone without `either`. */

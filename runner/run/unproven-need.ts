@@ -8,7 +8,7 @@ import type { Core } from './core.ts';
 /** Of the needed steps, only those for which `counts` is true. */
 export function unprovenNeed(
   core: Core,
-  { step, subject }: ActiveRun,
+  { step, subject }: Pick<ActiveRun, 'step' | 'subject'>,
   counts: (need: Step) => boolean,
 ): KfsError | undefined {
   const unproven = core.cells().unproven(step, subject);

@@ -38,6 +38,7 @@ function stepInfo(step: Step): StepInfo {
     ...(step.either !== undefined && { either: step.either }),
     ...(step.destroys !== undefined && { destroys: step.destroys }),
     ...(step.handsMs !== undefined && { handsMs: step.handsMs }),
+    ...(step.turn !== undefined && { turn: step.turn }),
     ...(step.notRun && { notRun: true }),
   };
 }

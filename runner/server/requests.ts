@@ -1,4 +1,5 @@
 /** What a page can ask for: one function a type. Each either returns the reply or throws why not. */
+
 import type { Step } from '../book/manifest.ts';
 import { namesIn } from '../book/named.ts';
 import type { Ask, AskType, Replies } from '../protocol/messages.ts';
@@ -6,10 +7,11 @@ import type { Selection } from '../run/runner.ts';
 import { subjectsOfStep } from '../run/subjects.ts';
 import type { Certificates } from './certificates.ts';
 import type { Hub } from './hub.ts';
-import type { NewcomersDesk } from './newcomers-desk.ts';
+import type { NewcomersDesk, StuckDesk } from './newcomers-desk.ts';
 import type { PlanDesk } from './plan-desk.ts';
 import { Refused } from './refused.ts';
 import type { Runs } from './runs.ts';
+import { titleOf } from './series.ts';
 import type { Source } from './source.ts';
 
 /** What the answers are made from. */
@@ -19,6 +21,7 @@ export interface Services {
   runs: Runs;
   certificates: Certificates;
   newcomers: NewcomersDesk;
+  stuck: StuckDesk;
 }
 
 /** The page that asks, as far as an answer needs it. */
@@ -46,20 +49,11 @@ const ANSWERS: Answers = {
   },
 
   series: ({ hub }, _client, ask) => {
-    if (ask.book !== hub.runner.manifest().digest) {
-      throw new Refused(
-        'step-changed',
-        'The book has changed since this page was loaded.',
-        'Reload the page.',
-      );
-    }
-    const { what, to, stale, subjects } = ask;
-    const selection: Selection = { what, ...(to !== undefined && { to }) };
-    if (stale) selection.stale = true;
-    if (subjects) selection.subjects = subjects;
-    for (const name of to === undefined ? what : [...what, to]) assertNamed(hub, name);
-    return { id: hub.series.start(selection, titleOf(hub, selection), ask.destroy ?? []) };
+    const selection = selectionOf(hub, ask);
+    return { id: hub.series.start(selection, titleOf(hub.runner.manifest(), selection), ask.destroy ?? []) };
   },
+
+  'series.preview': ({ hub }, _client, ask) => ({ destroying: hub.runner.destroying(selectionOf(hub, ask)) }),
 
   'series.stop': ({ hub }, _client, { id }) => {
     hub.series.stop(id);
@@ -78,9 +72,9 @@ const ANSWERS: Answers = {
     return null;
   },
 
-  accept: ({ hub }, _client, { step, subject, digest }) => {
+  accept: async ({ hub }, _client, { step, subject, digest }) => {
     assertCell(hub, step, subject, digest);
-    hub.runner.accept(step, subject, digest);
+    await hub.runner.accept(step, subject, digest);
     return null;
   },
 
@@ -124,6 +118,7 @@ const ANSWERS: Answers = {
   'plan.save': ({ plan }, _client, { edits, digest }) => plan.save(edits, digest),
   certificates: ({ certificates }) => certificates(),
   newcomers: ({ newcomers }, _client, { count }) => newcomers(count),
+  stuck: ({ hub, stuck }, _client, { retry }) => stuck(hub.runner.plan(), retry),
 
   'lab.retry': ({ hub }) => {
     hub.lab.again();
@@ -157,11 +152,14 @@ function assertNamed({ runner }: Hub, name: string): void {
     throw new Refused('step-unknown', `The book has nothing named ${name}.`, 'Reload the page.');
 }
 
-function titleOf({ runner }: Hub, { what, to, stale }: Selection): string {
-  const manifest = runner.manifest();
-  const pages = manifest.chapters.flatMap(chapter => chapter.pages);
-  const titles = pages.filter(({ slug }) => what.includes(slug)).map(({ title }) => title);
-  const where = titles.join(', ') || what.join(', ') || 'the whole book';
-  if (to !== undefined) return `${where}, to ${to}`;
-  return stale ? `what is stale in ${where}` : where;
+function selectionOf(hub: Hub, ask: Asked<'series' | 'series.preview'>): Selection {
+  if (ask.book !== hub.runner.manifest().digest) {
+    throw new Refused('step-changed', 'The book has changed since this page was loaded.', 'Reload the page.');
+  }
+  const { what, to, stale, subjects } = ask;
+  const selection: Selection = { what, ...(to !== undefined && { to }) };
+  if (stale) selection.stale = true;
+  if (subjects) selection.subjects = subjects;
+  for (const name of to === undefined ? what : [...what, to]) assertNamed(hub, name);
+  return selection;
 }

@@ -1,8 +1,11 @@
 /** "Run chapter", "run to here", "run what is stale": one at a time, seen by every page, ended by any. */
+import type { Manifest } from '../book/manifest.ts';
 import { isGood } from '../events.ts';
 import type { SeriesInfo } from '../protocol/messages.ts';
-import type { Runner, Selection } from '../run/runner.ts';
-import { Refused } from './refused.ts';
+import type { Round } from '../run/rounds.ts';
+import type { Runner, Selection, SeriesOptions } from '../run/runner.ts';
+import { keyOf } from '../run/subjects.ts';
+import { describe, Refused } from './refused.ts';
 
 export class Series {
   /** What the next step waits for when one has ended. */
@@ -21,19 +24,17 @@ export class Series {
     return this.#current ? [this.#current.info] : [];
   }
 
-  /** Resolves when it has ended, with whether everything went well. */
-  async run(selection: Selection, title: string, destroy: string[]): Promise<boolean> {
-    this.start(selection, title, destroy);
-    const { info, ended } = this.#current!;
-    await ended;
-    return info.failed === 0;
+  /** Runs a series of a command or a join as soon as no other one runs. */
+  async queue(selection: Selection, title: string, options: SeriesOptions): Promise<Round> {
+    while (this.#current) await this.#current.ended;
+    return this.#run(selection, title, options);
   }
 
+  /** Starts a series of the page, and returns its id. */
   start(selection: Selection, title: string, destroy: string[]): number {
     if (this.#current)
       throw new Refused('busy', `“${this.#current.info.title}” is still running.`, 'Stop it first.');
-    const planned = this.#runner.preview(selection);
-    const unconfirmed = planned.find(({ destroys, subject }) => destroys && !destroy.includes(subject));
+    const unconfirmed = this.#runner.destroying(selection).find(({ subject }) => !destroy.includes(subject));
     if (unconfirmed) {
       const { step, subject } = unconfirmed;
       throw new Refused(
@@ -41,20 +42,9 @@ export class Series {
         `Step ${step} destroys something on ${subject}. Type ${subject} to confirm.`,
       );
     }
-    const info: SeriesInfo = {
-      id: ++this.#last,
-      title,
-      total: planned.length,
-      done: 0,
-      failed: 0,
-      state: 'running',
-    };
-    const abort = new AbortController();
-    const current = { info, abort, ended: Promise.resolve() };
-    this.#current = current;
-    this.#changed({ ...info });
-    current.ended = this.#follow(selection, destroy, info, abort.signal);
-    return info.id;
+    // The pages learn of an error by the series' note.
+    this.#run(selection, title, { by: 'page', mode: 'run', destroy }).catch(() => {});
+    return this.#last;
   }
 
   stop(id: number): void {
@@ -69,38 +59,59 @@ export class Series {
     this.#current?.abort.abort();
   }
 
-  async #follow(
-    selection: Selection,
-    destroy: string[],
-    info: SeriesInfo,
-    signal: AbortSignal,
-  ): Promise<void> {
-    const mine = new Set(this.#runner.preview(selection).map(({ step, subject }) => `${step} ${subject}`));
-    const runs = new Map<string, string>();
-    const unsubscribe = this.#runner.subscribe(event => {
-      if (event.type === 'run.started') runs.set(event.run, `${event.step} ${event.subject}`);
-      if (event.type !== 'run.finished' || !mine.delete(runs.get(event.run) ?? '')) return;
+  async #run(selection: Selection, title: string, options: SeriesOptions): Promise<Round> {
+    const mine = new Set(this.#runner.preview(selection).map(keyOf));
+    const leftOut = options.mode === 'check' ? '' : this.#runner.leftOut(selection);
+    const info: SeriesInfo = {
+      id: ++this.#last,
+      title,
+      total: mine.size,
+      done: 0,
+      failed: 0,
+      state: 'running',
+    };
+    const abort = new AbortController();
+    const signal = AbortSignal.any([abort.signal, options.signal ?? abort.signal]);
+    const ended = Promise.withResolvers<void>();
+    this.#current = { info, abort, ended: ended.promise };
+    this.#changed({ ...info });
+    const unsubscribe = this.#runner.subscribe((event, cell) => {
+      if (event.type !== 'run.finished' || !cell || !mine.delete(keyOf(cell))) return;
       info.done++;
       if (!isGood(event.outcome)) info.failed++;
       this.#changed({ ...info });
     });
     try {
-      const mode = selection.stale ? 'force' : 'run';
-      await this.#runner.series(selection, {
-        by: 'page',
-        mode,
-        destroy,
+      const results = await this.#runner.series(selection, {
+        ...options,
         signal,
         ended: () => this.between(),
       });
-    } catch {
-      // A series that could not go on has said so by its steps' events.
+      const bad = results.filter(({ outcome }) => !isGood(outcome));
+      // A refusal changes no cell, so the page would otherwise show nothing of it.
+      const refusal =
+        bad[0]?.outcome === 'refused' && `${bad[0].step} didn't run on ${bad[0].subject}: ${bad[0].reason}.`;
+      info.failed = bad.length;
+      info.note = refusal || leftOut || undefined;
+      return { results, stopped: signal.aborted };
+    } catch (error) {
       info.failed++;
+      info.note = describe(error).message;
+      throw error;
     } finally {
       unsubscribe();
       info.state = 'ended';
       this.#current = undefined;
       this.#changed({ ...info });
+      ended.resolve();
     }
   }
+}
+
+export function titleOf(manifest: Manifest, { what, to, stale }: Selection): string {
+  const pages = manifest.chapters.flatMap(chapter => chapter.pages);
+  const titles = pages.filter(({ slug }) => what.includes(slug)).map(({ title }) => title);
+  const where = titles.join(', ') || what.join(', ') || 'the whole book';
+  if (to !== undefined) return `${where}, to ${to}`;
+  return stale ? `what is stale in ${where}` : where;
 }

@@ -9,7 +9,7 @@ import { certificatesOf } from './certificates.ts';
 import { serveRequest } from './door.ts';
 import type { Door } from './guard.ts';
 import { Hub } from './hub.ts';
-import { newcomersDesk } from './newcomers-desk.ts';
+import { newcomersDesk, stuckDesk } from './newcomers-desk.ts';
 import { PlanDesk } from './plan-desk.ts';
 import { Runs } from './runs.ts';
 import { openSocketDoor } from './socket.ts';
@@ -48,7 +48,11 @@ export async function startServer({ runner, paths, site, port }: ServerOptions):
     const rooms = { ...door, server: hub.server, runs, pages: () => pages };
     serveRequest(rooms, request, response).catch(() => response.destroy());
   });
-  const desks = { certificates: certificatesOf(paths.pki), newcomers: newcomersDesk(paths.root) };
+  const desks = {
+    certificates: certificatesOf(paths.pki),
+    newcomers: newcomersDesk(paths),
+    stuck: stuckDesk(paths),
+  };
   const sockets = openSocketDoor(door, { hub, plan, runs, ...desks });
   http.on('upgrade', sockets.upgrade);
   try {

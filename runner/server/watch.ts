@@ -66,7 +66,7 @@ async function bookChanged({ hub, compile, rebuild, setSite }: Watched): Promise
 }
 
 /** An invalid plan is told, and the last good one stays: nothing runs on half a plan. */
-function planChanged({ hub, loadPlan }: Watched): void {
+export function planChanged({ hub, loadPlan }: Pick<Watched, 'hub' | 'loadPlan'>): void {
   try {
     const plan = loadPlan();
     hub.planProblem = undefined;

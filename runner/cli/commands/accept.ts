@@ -1,10 +1,11 @@
 /** `kfs accept`: takes what is stale as it is, without running it; on the page, the button *Accept as it is*. */
+
 import type { Command } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
-import { assertKnown, openRunner } from '../../cluster/open.ts';
-import type { Cell } from '../../events.ts';
+import { assertKnown, openOrAttach } from '../../cluster/open.ts';
 import type { Runner } from '../../run/runner.ts';
-import { globals } from '../context.ts';
+import type { CellRef } from '../../run/subjects.ts';
+import { globals, teller } from '../context.ts';
 import { assertMachines, sortWords } from '../machine-words.ts';
 import { select } from './status.ts';
 
@@ -29,7 +30,8 @@ export function register(program: Command): void {
     .option('--on <machine...>', 'only on these machines (or workstation)')
     .addHelpText('after', HELP)
     .action(async (words: string[], flags: { on?: string[] }, command: Command) => {
-      const runner = await openRunner(globals(command));
+      const at = globals(command);
+      const runner = await openOrAttach(at);
       try {
         const known = { manifest: runner.manifest(), plan: runner.plan() };
         const { what, on } = sortWords(known, { what: words, on: flags.on });
@@ -38,7 +40,10 @@ export function register(program: Command): void {
         assertMachines(known, on ?? []);
         const named = select(runner.manifest(), runner.cells(), what);
         const asked = named.filter(({ subject }) => on === undefined || on.includes(subject));
-        const accepted = asked.filter(cell => acceptStale(runner, cell));
+        const accepted: CellRef[] = [];
+        for (const { step, subject } of asked)
+          if (await acceptStale(runner, { step, subject }, teller(at))) accepted.push({ step, subject });
+        if (at.json) process.stdout.write(`${JSON.stringify({ accepted })}\n`);
         if (accepted.length === 0)
           process.stderr.write('none of these steps is stale, so there is nothing to accept\n');
         process.exitCode = accepted.length > 0 ? 0 : 1;
@@ -57,11 +62,15 @@ function assertNamed(what: string[]): void {
 }
 
 /** Looks again first: what stood on something stale may have ceased to be, since that was accepted. */
-function acceptStale(runner: Runner, { step: id, subject }: Cell): boolean {
+async function acceptStale(
+  runner: Runner,
+  { step: id, subject }: CellRef,
+  tell: (line: string) => void,
+): Promise<boolean> {
   const cell = runner.cell(id, subject);
   const step = runner.manifest().steps.find(each => each.id === id);
   if (!step || cell?.status !== 'stale') return false;
-  runner.accept(id, subject, step.digest);
-  process.stdout.write(`accepted ${id} on ${subject} (${cell.reason})\n`);
+  await runner.accept(id, subject, step.digest);
+  tell(`accepted ${id} on ${subject} (${cell.reason})`);
   return true;
 }

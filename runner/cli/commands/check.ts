@@ -1,8 +1,9 @@
 /** `kfs check`: proves again what was done, and shows what drifted. */
+
 import type { Command } from 'commander';
-import { assertKnown, openRunner } from '../../cluster/open.ts';
+import { assertKnown, openOrAttach } from '../../cluster/open.ts';
 import { globals } from '../context.ts';
-import { runSeries } from './run.ts';
+import { exitCodeOfRound, showSeries } from '../terminal/series.ts';
 
 const HELP = `
 Runs only the checks, which change nothing. Without a name, the command checks
@@ -24,11 +25,11 @@ export function register(program: Command): void {
     .addHelpText('after', HELP)
     .action(async (what: string[], { all }: { all?: boolean }, command: Command) => {
       const context = globals(command);
-      const runner = await openRunner(context);
+      const runner = await openOrAttach(context);
       try {
         assertKnown(runner.manifest(), what);
         const options = { mode: 'check', keepGoing: true, all } as const;
-        process.exitCode = await runSeries(runner, { what }, options, {}, context);
+        process.exitCode = exitCodeOfRound(await showSeries(runner, { what }, options, {}, context));
       } finally {
         await runner.close();
       }

@@ -59,14 +59,14 @@ export function register(program: Command): void {
 
 async function write(file: string, context: Globals): Promise<void> {
   const save = reportFile(file);
-  const [{ openRunner }, { readJournal }] = await Promise.all([
+  const [{ openOrAttach }, { readJournal }] = await Promise.all([
     import('../../cluster/open.ts'),
     import('../../journal/read-journal.ts'),
   ]);
   const journal = readJournal(context.paths);
   const events = [...journal.events()].map(({ event }) => event);
   journal.close();
-  const runner = await openRunner(context);
+  const runner = await openOrAttach(context);
   try {
     const record = recordOfJournal(runner, events);
     save(`${JSON.stringify(record, null, 1)}\n`);

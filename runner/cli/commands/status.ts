@@ -1,10 +1,14 @@
 /** `kfs status`: the matrix of steps by machines, from the journal. */
+
 import type { Command } from 'commander';
 import type { Manifest } from '../../book/manifest.ts';
 import { isNamed } from '../../book/named.ts';
+import { stepById } from '../../book/order.ts';
 import { assertKnown, planOrNull } from '../../cluster/open.ts';
 import type { Cell } from '../../events.ts';
+import { isComplete } from '../../events.ts';
 import { readCells } from '../../run/read-cells.ts';
+import { isUnaskedDrill } from '../../run/selection.ts';
 import { globals, paint } from '../context.ts';
 import { tellDue } from '../terminal/due.ts';
 import { matrixText, SIGN } from '../terminal/matrix.ts';
@@ -22,6 +26,7 @@ const STATES = `States:
   ~ drifted      the step is done, but its check fails now
   … lost         the connection is lost, and the step continues on its machine
   ↯ interrupted  the machine restarted while the step was running
+  – skipped      the drill can't be done on a real machine
   ⌛ hands        the step waits for you to do something`;
 
 export function register(program: Command): void {
@@ -30,7 +35,10 @@ export function register(program: Command): void {
     .description('show the state of each step on each machine')
     .argument('[what...]', 'steps, pages, chapters, or parts (default: the whole book)')
     .option('--reasons', 'print a line for each step and machine, with the reason for the state')
-    .addHelpText('after', `\n${STATES}\n\nThe exit code is 0 if everything shown is done, and 1 otherwise.`)
+    .addHelpText(
+      'after',
+      `\n${STATES}\n\nThe exit code is 0 if everything shown is done, and 1 otherwise. Drills that\nkfs run would leave out don't count.`,
+    )
     .action(async (what: string[], flags: { reasons?: boolean }, command: Command) => {
       const context = globals(command);
       const { compileBook } = await import('../../book/compile.ts');
@@ -46,7 +54,10 @@ export function register(program: Command): void {
       if (isUnplanned)
         process.stderr.write('there is no plan yet, so there are no machines for these steps\n');
       tellDue(context);
-      process.exitCode = !isUnplanned && cells.every(cell => cell.status === 'done') ? 0 : 1;
+      const isOver = ({ step, status }: Cell) =>
+        isComplete(status) ||
+        (['todo', 'stale'].includes(status) && isUnaskedDrill(stepById(manifest, step), plan, { what }));
+      process.exitCode = !isUnplanned && cells.every(isOver) ? 0 : 1;
     });
 }
 

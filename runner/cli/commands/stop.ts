@@ -34,7 +34,15 @@ Exit codes:
 /** The longest that an end may take to be recorded, milliseconds: SIGTERM, SIGKILL, and a busy host. */
 const PATIENCE_MS = 30_000;
 /** Whoever only ends things needs no book, but for the names that aren't running. */
-const NO_BOOK: Manifest = { format: 1, parts: [], chapters: [], steps: [], digest: '' };
+const NO_BOOK: Manifest = {
+  format: 1,
+  parts: [],
+  chapters: [],
+  steps: [],
+  hooks: {},
+  health: [],
+  digest: '',
+};
 
 interface Stopped extends Omit<LeftRun, 'onHost' | 'page' | 'chapter'> {
   /** `running` where it could not be ended. */
@@ -102,8 +110,9 @@ async function ownRunner(context: Globals): Promise<Runner | undefined> {
   try {
     return await createRunner({ manifest: NO_BOOK, plan: planOrNull(context), paths: context.paths });
   } catch (error) {
-    if (error instanceof KfsError && error.code === 'state-busy') return undefined;
-    throw error;
+    if (!(error instanceof KfsError) || error.code !== 'state-busy') throw error;
+    const { attach } = await import('../../control/attached.ts');
+    return attach(NO_BOOK, context.paths, () => planOnDisk(context));
   }
 }
 

@@ -12,11 +12,12 @@ export const SIGN: Record<CellStatus, string> = {
   drifted: paint('yellow', '~'),
   lost: paint('yellow', '…'),
   interrupted: paint('yellow', '↯'),
+  skipped: paint('dim', '–'),
   hands: paint('yellow', '⌛'),
 };
 
 const LEGEND =
-  '· todo  ▶ running  ✔ done  ✘ failed  ≠ stale  ~ drifted  … lost  ↯ interrupted  ⌛ waiting for you';
+  '· todo  ▶ running  ✔ done  ✘ failed  – skipped  ≠ stale  ~ drifted  … lost  ↯ interrupted  ⌛ waiting for you';
 
 /** So many machines in the same state are named one by one; more are counted. */
 const NAMED = 4;
@@ -41,7 +42,7 @@ export function matrixText(manifest: Manifest, cells: Cell[], columns: number): 
   const lines = manifest.chapters.flatMap(chapter => {
     const steps = chapter.steps.filter(id => byStep.has(id));
     if (steps.length === 0) return [];
-    const mine = steps.flatMap(id => byStep.get(id)!);
+    const mine = steps.flatMap(id => byStep.get(id)!).filter(({ status }) => status !== 'skipped');
     const done = mine.filter(cell => cell.status === 'done').length;
     return [
       '',

@@ -1,46 +1,56 @@
-/** Makes the configs of new machines: what the book has for them, up to their config. */
-
-import { KfsError } from '../../../base/errors.ts';
-import { isGood } from '../../events.ts';
 import type { InstallMachine } from '../../install/arming.ts';
 import { readJournal } from '../../journal/read-journal.ts';
 import { History } from '../../run/history.ts';
-import { inRounds } from '../../run/rounds.ts';
+import { inRounds, type Obstacle, obstacleIn } from '../../run/rounds.ts';
 import type { Runner } from '../../run/runner.ts';
 import type { CellRef } from '../../run/subjects.ts';
-import type { StatePaths } from '../../state.ts';
+import type { Workspace } from '../../state.ts';
 
-const CONFIG = 'os-config';
-
-/** Rejects when a step fails, with what went wrong. */
-export async function makeConfigs(runner: Runner, names: string[]): Promise<void> {
+/** Resolves with undefined when all configs are there. */
+export async function makeConfigs(
+  runner: Runner,
+  names: string[],
+  signal?: AbortSignal,
+): Promise<Obstacle | undefined> {
+  const { steps, hooks } = runner.manifest();
+  const { config } = hooks;
+  if (config === undefined)
+    return {
+      kind: 'stuck',
+      reason: 'the book has no step that creates configs: name one as `hooks.config` in book.yaml',
+    };
   // Another machine may have had the name. What is done now is for the new one.
   await runner.forget(names);
-  const { steps } = runner.manifest();
-  const last = steps.findIndex(({ id }) => id === CONFIG);
-  const needed = new Set(steps.slice(0, last + 1).map(({ id }) => id));
-  const left = runner.joining(names);
+  const ids = steps.map(({ id }) => id);
+  const isNeeded = ({ step }: CellRef) => ids.indexOf(step) <= ids.indexOf(config);
+  const left = () => {
+    const { cells, blocked } = runner.joining(names);
+    return { cells: cells.filter(isNeeded), ...(blocked && isNeeded(blocked.cell) && { blocked }) };
+  };
   const made = new Set<string>();
   const run = async (cells: CellRef[], what: string[] = [], mode: 'run' | 'force' = 'run') => {
-    const results = await runner.series({ what, cells }, { by: 'join', mode, unattended: true });
-    const bad = results.find(({ outcome }) => !isGood(outcome));
-    if (bad) throw new KfsError('refused', `\`${bad.step}\` for ${bad.subject}: ${bad.reason}`);
+    const results = await runner.series({ what, cells }, { by: 'join', mode, unattended: true, signal });
     for (const { step, subject, outcome } of results)
-      if (step === CONFIG && outcome === 'done') made.add(subject);
-    return true;
+      if (step === config && outcome === 'done') made.add(subject);
+    return { results, stopped: signal?.aborted ?? false };
   };
-  await inRounds(() => left().filter(({ step }) => needed.has(step)), run);
+  const obstacle = await inRounds(runner, left, run);
   // The same machine may come back under the name that it had, and waits for a config that is newer than its request.
   // The step's check also passes with the former config.
-  const others = names.filter(name => !made.has(name)).map(subject => ({ step: CONFIG, subject }));
-  if (others.length > 0) await run(others, [CONFIG], 'force');
+  const others = names.filter(name => !made.has(name)).map(subject => ({ step: config, subject }));
+  return obstacle || others.length === 0 ? obstacle : obstacleIn(await run(others, [config], 'force'));
 }
 
 /** Whether the book last made this name's config for another network card, system disk, or address. */
-export function isConfigOutdated(paths: StatePaths, { name, mac, disk, address }: InstallMachine): boolean {
+export async function isConfigOutdated(
+  { book, paths }: Workspace,
+  { name, mac, disk, address }: InstallMachine,
+): Promise<boolean> {
+  const { compileBook } = await import('../../book/compile.ts');
+  const { config = '' } = (await compileBook(book)).hooks;
   const journal = readJournal(paths);
   try {
-    const entries = new History(journal.events()).entries(CONFIG, name);
+    const entries = new History(journal.events()).entries(config, name);
     const then = entries.findLast(({ run }) => run?.finished?.outcome === 'done')?.run?.started.inputs ?? {};
     const now = { KFS_MAC: mac, KFS_DISK: disk, KFS_ADDRESS: address };
     return Object.entries(now).some(([variable, value]) => (then[variable] ?? value) !== value);

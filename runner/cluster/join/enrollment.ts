@@ -1,12 +1,15 @@
 /** What `kfs install serve` does for a machine that joins unannounced: writes it into the plan, and makes its config. */
 
+import { KfsError } from '../../../base/errors.ts';
 import { machinesOf, ownAddressOf } from '../../install/machines.ts';
 import type { Enrollment } from '../../install/welcome/describer.ts';
 import { loadPlan } from '../../plan/load.ts';
+import { obstacleInWords } from '../../run/rounds.ts';
 import type { Workspace } from '../../state.ts';
-import { openRunner } from '../open.ts';
+import { openOrAttach, openRunner } from '../open.ts';
 import { addToPlan } from './add-to-plan.ts';
 import { isConfigOutdated, makeConfigs } from './configs.ts';
+import { waitingMachines } from './waiting.ts';
 
 export function enrollmentOf(at: Workspace): Enrollment {
   const { paths } = at;
@@ -19,10 +22,13 @@ export function enrollmentOf(at: Workspace): Enrollment {
       return machines().find(({ name }) => name === joined!.name)!;
     },
     prepare: async name => {
-      const runner = await openRunner(at);
-      await makeConfigs(runner, [name]).finally(() => runner.close());
+      // `kfs start` makes the config of a welcome machine by itself.
+      const { unprepared } = await waitingMachines(paths.os, loadPlan(paths.plan));
+      const runner = await (unprepared.includes(name) ? openRunner(at) : openOrAttach(at));
+      const obstacle = await makeConfigs(runner, [name]).finally(() => runner.close());
+      if (obstacle) throw new KfsError('refused', obstacleInWords(obstacle));
     },
-    isOutdated: machine => isConfigOutdated(paths, machine),
+    isOutdated: machine => isConfigOutdated(at, machine),
     ownAddress: ({ name }) => {
       const plan = loadPlan(paths.plan);
       return ownAddressOf(plan, plan.machines.find(machine => machine.name === name)!);

@@ -1,51 +1,76 @@
-/** What happens to a machine that was installed over the network; the steps themselves are played here. */
+/** What happens to a machine that was installed over the network, with the real engine. A file `fail-STEP` fails a step. */
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { Armings, type InstallMachine } from '../../install/arming.ts';
-import { folderOf } from '../../install/folder.ts';
-import type { Facts } from '../../machine/machine.ts';
-import type { Runner } from '../../run/runner.ts';
-import type { CellRef } from '../../run/subjects.ts';
-import { testPlan } from '../../run/testing/book.ts';
-import { MemoryRunner, memoryManifest, memoryStep } from '../../server/testing/memory-runner.ts';
-import { statePaths } from '../../state.ts';
+import { Armings } from '../../install/arming.ts';
+import { machinesOf } from '../../install/machines.ts';
+import type { Facts, Machine } from '../../machine/machine.ts';
+import { type StepWords, testBook, testPlan } from '../../run/testing/book.ts';
+import { linesOf, openDesk, sideMachine, stateDir } from '../../run/testing/desk.ts';
 import { forgetCaughtUp } from './absent.ts';
+import { makeConfigs } from './configs.ts';
 import { Newcomers } from './newcomers.ts';
-import { waitingMachines } from './waiting.ts';
+import { Setbacks } from './setbacks.ts';
+import { stuckMachines, waitingMachines } from './waiting.ts';
 
-const MACHINE: InstallMachine = {
-  ...{ name: 'n2', mac: '52:54:00:00:00:02', address: '10.0.0.12' },
-  ...{ disk: '/dev/vda', erase: false, time: [] },
-};
 const PLAN = testPlan(['node'], ['node']);
+const NOBODY = { unprepared: [], installed: [], behind: [] };
+const logs = (id: string, words: StepWords = {}, more = ''): StepWords => ({
+  on: 'all',
+  text: `test ! -e "$LOG/fail-${id}"\necho ${id} $KFS_MACHINE >>"$LOG/log"\ntouch ${id}-$KFS_MACHINE\n${more}\n`.replaceAll(
+    '$LOG',
+    words.for ? '.' : '../../work',
+  ),
+  check: `test -e ${id}-$KFS_MACHINE\n`,
+  ...words,
+});
+const book = (service = '') => ({
+  ...testBook({
+    a: {
+      'step:config': logs('config', { on: 'workstation', for: 'all' }),
+      'step:install': { on: 'all', handsMs: 60_000, check: 'true\n' },
+    },
+    b: {
+      'step:service': logs('service', { on: 'first', turn: 'service' }, service),
+      'step:disk': logs('disk', { destroys: 'the disk' }),
+    },
+    c: { 'step:list': logs('list', { on: 'first' }, ': $KFS_MACHINES') },
+  }),
+  hooks: { config: 'config' },
+});
 
-/** A machine that has received its config; `rounds`: what is left to do at each look. */
-async function installed(t: TestContext, rounds: CellRef[][], outcomes: boolean[]) {
-  const root = mkdtempSync(join(tmpdir(), 'kfs-join-'));
-  t.after(() => rmSync(root, { recursive: true, force: true }));
-  const armings = new Armings(folderOf(join(root, 'os')));
-  await armings.take(await armings.arm(MACHINE, new Date(Date.now() + 60_000), true));
-  const runner = new MemoryRunner(memoryManifest([memoryStep('first')]));
+/** n1 has done the book, and n2 has received its config. */
+async function installed(t: TestContext) {
+  const paths = stateDir(t);
+  const disks: Record<string, string> = { n1: 'first', n2: 'second' };
+  const machines = (name: string): Machine | null => {
+    if (name === 'workstation') return null;
+    const machine = sideMachine(paths, name);
+    const facts = machine.facts.bind(machine);
+    return Object.assign(machine, { facts: async () => ({ ...(await facts()), machineId: disks[name]! }) });
+  };
+  const desk = await openDesk(t, { manifest: book(), plan: testPlan(['node']), paths, machines });
+  const { runner } = desk;
+  await runner.series({ what: [] }, { by: 'test', mode: 'run', destroy: ['n1'] });
+  rmSync(join(paths.work, 'log'));
   runner.setPlan(PLAN);
-  const off = new Set<string>();
-  const round = () => (rounds.length > 1 ? rounds.shift()! : rounds[0]!);
-  runner.joining =
-    () =>
-    (absent = []) =>
-      round().filter(({ subject }) => !absent.includes(subject));
-  const ran: [CellRef[] | undefined, string[]][] = [];
-  const said: string[] = [];
-  const restarted = () =>
-    new Newcomers({
-      paths: statePaths(root),
-      run: async (_runner, { cells = [] }, _title, destroy) => {
-        ran.push([cells, destroy]);
-        const good = outcomes.shift() ?? true;
-        for (const ref of cells) runner.put({ ...ref, status: good ? 'done' : 'failed', reason: '' });
-        return good;
+  const armings = new Armings(paths.install);
+  const arm = async () =>
+    armings.take(await armings.arm(machinesOf(PLAN)[1]!, new Date(Date.now() + 600_000), true));
+  await arm();
+  const [off, said, erasable] = [new Set<string>(), [] as string[], [] as string[][]];
+  const waiting = (plan = PLAN) => waitingMachines(paths.os, plan);
+  /** Each look is that of another process. */
+  const look = async (more = {}, signal?: AbortSignal) => {
+    const newcomers = new Newcomers({
+      paths,
+      run: async (_runner, selection, _title, destroy) => {
+        erasable.push(destroy);
+        return {
+          results: await runner.series(selection, { by: 'test', mode: 'run', destroy, signal }),
+          stopped: signal?.aborted ?? false,
+        };
       },
       tell: line => void said.push(line),
       reach: name => ({
@@ -53,141 +78,167 @@ async function installed(t: TestContext, rounds: CellRef[][], outcomes: boolean[
         close: async () => {},
       }),
     });
-  const waiting = (plan = PLAN) => waitingMachines(join(root, 'os'), plan);
-  return { newcomers: restarted(), restarted, runner, ran, said, waiting, off, root };
-}
-
-const cell = (step: string): CellRef => ({ step, subject: 'n2' });
-
-test('a machine gets its steps, and those that they have made stale, and is then left alone', async t => {
-  const [first, second] = [[cell('first')], [cell('second')]];
-  const { newcomers, runner, ran, said, waiting } = await installed(t, [first, first, second, []], []);
-  const found = await waiting();
-  assert.deepEqual(found, { unprepared: [], installed: ['n2'], behind: [] });
-  newcomers.begin(runner, found);
-  assert.ok(newcomers.busy);
-  await newcomers.settled();
-  assert.deepEqual(ran, [
-    [first, ['n2']],
-    [second, ['n2']],
-  ]);
-  assert.deepEqual(said, ['n2 has joined the cluster']);
-  assert.deepEqual(await waiting(), { unprepared: [], installed: [], behind: [] });
-});
-
-test('a machine that was there before is looked at, so that the runner notices its new disk', async t => {
-  const { newcomers, runner, waiting } = await installed(t, [[]], []);
-  runner.setManifest(
-    memoryManifest([{ ...memoryStep('installation'), handsMs: 60_000 }, memoryStep('first')]),
-  );
-  for (const step of ['installation', 'first']) runner.put({ ...cell(step), status: 'done', reason: '' });
-  const looked: unknown[] = [];
-  runner.series = async (...[{ cells }, { mode }]: Parameters<Runner['series']>) => {
-    looked.push([mode, cells]);
-    return [];
-  };
-  newcomers.begin(runner, await waiting());
-  await newcomers.settled();
-  assert.deepEqual(looked, [['check', [cell('installation')]]]);
-});
-
-test('after a failure the machine is tried again, but not at once', async t => {
-  const { newcomers, runner, said, waiting } = await installed(t, [[cell('first')]], [false]);
-  newcomers.begin(runner, await waiting());
-  await newcomers.settled();
-  assert.match(said[0]!, /n2 couldn't join yet\. The next try is in 30 s/);
-  assert.deepEqual((await waiting()).installed, ['n2']);
-  assert.deepEqual((await newcomers.due(await waiting())).installed, []);
-});
-
-test('what was stale before is named when a machine could not join', async t => {
-  const { newcomers, runner, said, waiting } = await installed(t, [[cell('first')]], [false]);
-  runner.setManifest(memoryManifest([memoryStep('before'), memoryStep('first')]));
-  runner.put({ step: 'before', subject: 'n1', status: 'stale', reason: '' });
-  runner.put({ ...cell('first'), status: 'stale', reason: '' });
-  newcomers.begin(runner, await waiting());
-  await newcomers.settled();
-  assert.match(said[1]!, /1 finished step is stale.*kfs run --stale/);
-});
-
-test("the permission to erase data disks doesn't pass to the next machine with the same name", async t => {
-  const { waiting } = await installed(t, [[]], []);
-  const machines = [PLAN.machines[0]!, { ...PLAN.machines[1]!, mac: '52:54:00:00:00:99' }];
-  assert.deepEqual((await waiting()).installed, ['n2']);
-  assert.deepEqual((await waiting({ ...PLAN, machines })).installed, []);
-});
-
-const LIST = { step: 'list', subject: 'n1' };
-
-/** n2 has joined while n1 was off. `outcomes`: of the runs after that. */
-async function joinedWithout(t: TestContext, outcomes: boolean[] = []) {
-  const both = [LIST, cell('first')];
-  const at = await installed(t, [both, both, [LIST]], [true, ...outcomes]);
-  at.runner.setManifest(memoryManifest([memoryStep('list'), memoryStep('first')]));
-  at.runner.put({ ...LIST, status: 'stale', reason: '' });
-  at.off.add('n1');
-  const look = async (newcomers = at.restarted()) => {
-    newcomers.begin(at.runner, await newcomers.due(await at.waiting()));
+    newcomers.begin(runner, await newcomers.due({ ...(await waiting()), ...more }));
     await newcomers.settled();
   };
-  await look();
-  return { ...at, look };
+  const fail = (step: string) => writeFileSync(join(paths.work, `fail-${step}`), '');
+  const mend = (step: string) => {
+    rmSync(join(paths.work, `fail-${step}`), { force: true });
+    new Setbacks(paths.install).retryNow();
+  };
+  const stuck = () => stuckMachines(paths, PLAN);
+  return {
+    desk,
+    runner,
+    paths,
+    disks,
+    off,
+    said,
+    erasable,
+    arm,
+    waiting,
+    look,
+    fail,
+    mend,
+    stuck,
+    log: () => linesOf(desk, 'log'),
+  };
 }
 
-test('a machine that is off holds up no new one, and catches up when it is back, also with another runner', async t => {
-  const { ran, said, waiting, off, look } = await joinedWithout(t);
+test('a machine gets its steps, is then left alone, and gets them again with a new disk', async t => {
+  const { paths, disks, said, arm, waiting, look, log } = await installed(t);
+  const machines = [PLAN.machines[0]!, { ...PLAN.machines[1]!, mac: '52:54:00:00:00:99' }];
+  assert.deepEqual(
+    await waiting({ ...PLAN, machines }),
+    NOBODY,
+    'the next machine of that name may erase nothing',
+  );
   await look();
-  assert.deepEqual(ran, [[[cell('first')], ['n2']]]);
-  assert.deepEqual(await waiting(), { unprepared: [], installed: [], behind: ['n1'] });
-  off.clear();
+  assert.deepEqual(
+    [log(), said, await waiting()],
+    [['config n2', 'disk n2', 'list n1'], ['n2 has joined the cluster'], NOBODY],
+  );
+  disks.n2 = 'blank';
+  rmSync(join(paths.root, 'side', 'n2', 'disk-n2'));
+  await arm();
   await look();
-  assert.deepEqual(ran.slice(1), [[[LIST], []]], 'nothing may be erased there');
+  assert.deepEqual(log().slice(3), ['disk n2']);
+});
+
+for (const [step, more] of [
+  ['disk', {}],
+  ['config', { unprepared: ['n2'], installed: [] }],
+] as const)
+  test(`a failure of the step ${step} is shown, and is tried again after a pause`, async t => {
+    const { said, look, fail, mend, stuck, log } = await installed(t);
+    fail(step);
+    await look(more);
+    await look(more);
+    assert.equal(said.length, 1);
+    assert.match(said[0]!, new RegExp(`^n2 couldn't .* next try is in 30 s.*\`${step}\` for n2: `, 's'));
+    assert.partialDeepStrictEqual(await stuck(), [
+      { machine: 'n2', kind: 'failed', cell: { step, subject: 'n2' } },
+    ]);
+    mend(step);
+    await look(more);
+    assert.deepEqual([log().includes(`${step} n2`), await stuck()], [true, []]);
+  });
+
+test('a machine that needs an outdated member is stuck, and no member restarts for it', async t => {
+  const { runner, said, look, stuck, log } = await installed(t);
+  runner.setManifest(book(': newer'));
+  await look();
+  assert.match(
+    said[0]!,
+    /Waiting won't change that.*`disk` for n2: it needs `service` on n1.*kfs run --stale/s,
+  );
+  assert.deepEqual([(await stuck())[0]?.kind, log()], ['stuck', ['config n2']]);
+});
+
+test('a stopped join stays stopped until the reader lets it go on', async t => {
+  const { paths, look, mend, log, erasable } = await installed(t);
+  await look({}, AbortSignal.abort());
+  await look();
+  assert.deepEqual([erasable.length, log()], [1, []]);
+  assert.deepEqual(new Setbacks(paths.install).due(['n2'], Date.now() + 1e9), []);
+  mend('');
+  await look();
+  assert.ok(log().includes('disk n2'));
+});
+
+test('pauses double up to ten minutes, and the time of the first failure stays', t => {
+  const setbacks = new Setbacks(stateDir(t).install);
+  const pauses = [0, 1, 2, 3, 4, 5].map(
+    now => setbacks.add(['n2'], { kind: 'failed', reason: '' }, now) / 1000,
+  );
+  assert.deepEqual(
+    [pauses, setbacks.of(['n2'])[0]?.since],
+    [[30, 60, 120, 240, 480, 600], new Date(0).toISOString()],
+  );
+  assert.deepEqual(
+    [-1e9, 1000, 601_000].map(now => setbacks.due(['n2'], now).length),
+    [1, 0, 1],
+  );
+});
+
+test('a machine that comes back under its former name gets a new config, although nothing is left to do', async t => {
+  const { runner, log } = await installed(t);
+  assert.deepEqual(
+    [await makeConfigs(runner, ['n2']), await makeConfigs(runner, ['n2'])],
+    [undefined, undefined],
+  );
+  assert.deepEqual(log(), ['config n2', 'config n2']);
+});
+
+/** n2 has joined while n1 was off, and n1 is back. */
+async function joinedWithout(t: TestContext) {
+  const at = await installed(t);
+  at.off.add('n1');
+  await at.look();
+  await at.look();
+  assert.deepEqual([at.log(), await at.waiting()], [['config n2', 'disk n2'], { ...NOBODY, behind: ['n1'] }]);
+  at.off.clear();
+  return at;
+}
+
+test('a machine that is off holds up no new one, and stays noted until it has caught up', async t => {
+  const { said, erasable, waiting, look, fail, mend, log } = await joinedWithout(t);
   assert.deepEqual(said, [
     "n1 doesn't answer. It will learn of the new machines when it's back.",
     'n2 has joined the cluster',
-    'n1 has caught up',
   ]);
-  assert.deepEqual((await waiting()).behind, []);
-});
-
-test('what a machine has missed stays noted until it has run', async t => {
-  const { ran, said, waiting, off, look } = await joinedWithout(t, [false]);
-  off.clear();
+  assert.deepEqual(
+    (await waiting({ ...PLAN, machines: PLAN.machines.slice(1) })).behind,
+    [],
+    'unless it leaves the plan',
+  );
+  fail('list');
   await look();
   assert.match(said.at(-1)!, /n1 couldn't catch up yet\. The next try is in 30 s/);
-  assert.deepEqual((await waiting()).behind, ['n1']);
+  mend('list');
   await look();
-  assert.deepEqual([ran.length, (await waiting()).behind], [3, []]);
+  assert.deepEqual(
+    [said.at(-1), log().at(-1), erasable.at(-1), await waiting()],
+    ['n1 has caught up', 'list n1', [], NOBODY],
+  );
 });
 
-for (const [status, how] of [
-  ['done', 'the reader has run its steps'],
-  ['todo', 'it was installed anew'],
-] as const)
+for (const how of ['the reader has run its steps', 'it was installed anew'])
   test(`a machine has nothing to catch up on if ${how}`, async t => {
-    const { runner, ran, waiting, off, look } = await joinedWithout(t);
-    runner.put({ ...LIST, status, reason: '' });
-    off.clear();
+    const { desk, runner, erasable, waiting, look } = await joinedWithout(t);
+    await (how.includes('reader') ? desk.run('list', 'n1') : runner.forget(['n1']));
     await look();
-    assert.deepEqual([ran.length, (await waiting()).behind], [1, []]);
+    assert.deepEqual([erasable.length, await waiting()], [1, NOBODY]);
   });
 
-test("a run of the reader's own takes the steps that it has done off the list", async t => {
-  const { runner, waiting, root } = await joinedWithout(t);
-  await forgetCaughtUp(runner, statePaths(root));
+test("a run of the reader's own takes its steps off the list, and a run of another book doesn't", async t => {
+  const { desk, runner, paths, waiting } = await joinedWithout(t);
+  for (const manifest of [testBook({ a: { 'show:other': {} } }), book()]) {
+    runner.setManifest(manifest);
+    await forgetCaughtUp(runner, paths);
+  }
   assert.deepEqual((await waiting()).behind, ['n1']);
-  runner.put({ ...LIST, status: 'done', reason: '' });
-  await forgetCaughtUp(runner, statePaths(root));
-  assert.deepEqual((await waiting()).behind, []);
-});
-
-test('a run of another book leaves the list as it is', async t => {
-  const { waiting, root } = await joinedWithout(t);
-  await forgetCaughtUp(new MemoryRunner(memoryManifest([memoryStep('other')])), statePaths(root));
-  assert.deepEqual((await waiting()).behind, ['n1']);
-});
-
-test('nobody waits for a machine that has left the plan', async t => {
-  const { waiting } = await joinedWithout(t);
-  assert.deepEqual((await waiting({ ...PLAN, machines: PLAN.machines.slice(1) })).behind, []);
+  await desk.run('list', 'n1');
+  await forgetCaughtUp(runner, paths);
+  assert.deepEqual(await waiting(), NOBODY);
 });

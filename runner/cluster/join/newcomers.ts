@@ -1,9 +1,8 @@
 import { formatError } from '../../../base/errors.ts';
-import { isGood } from '../../events.ts';
 import { Armings } from '../../install/arming.ts';
 import { machineNamed } from '../../machine/named.ts';
 import { adviceOnBackup } from '../../pki/unsaved.ts';
-import { inRounds } from '../../run/rounds.ts';
+import { inRounds, type Obstacle, obstacleIn, obstacleInWords, type Round } from '../../run/rounds.ts';
 import type { Runner, Selection } from '../../run/runner.ts';
 import { type CellRef, keyOf } from '../../run/subjects.ts';
 import type { StatePaths } from '../../state.ts';
@@ -12,14 +11,16 @@ import type { Reach } from './answering.ts';
 import { Arrivals } from './arrivals.ts';
 import { makeConfigs } from './configs.ts';
 import { Postponed } from './postponed.ts';
-import { Retries } from './retries.ts';
-import type { Waiting } from './waiting.ts';
+import { Setbacks } from './setbacks.ts';
+import { type Waiting, waitingMachines } from './waiting.ts';
 
 export interface NewcomersOptions {
   paths: StatePaths;
-  /** Runs a selection and shows it; resolves with whether all went well. `destroy`: machines whose disks may be used. */
-  run(runner: Runner, selection: Selection, title: string, destroy: string[]): Promise<boolean>;
+  /** Runs a selection and shows it. `destroy`: machines whose disks may be used. */
+  run(runner: Runner, selection: Selection, title: string, destroy: string[]): Promise<Round>;
   tell(line: string): void;
+  /** Aborted when the program ends. The next one goes on with the machines at once. */
+  signal?: AbortSignal;
   /** Another way to ask whether a machine answers. */
   reach?: Reach;
 }
@@ -28,17 +29,16 @@ export class Newcomers {
   readonly #options: NewcomersOptions;
   readonly #arrivals: Arrivals;
   readonly #absent: Absent;
-  readonly #folder: string;
-  readonly #retries = new Retries();
+  readonly #setbacks: Setbacks;
   #preparing: Promise<void> | undefined;
   #finishing: Promise<void> | undefined;
 
   constructor(options: NewcomersOptions) {
     this.#options = options;
     const { paths, tell, reach = name => machineNamed(name, paths) } = options;
-    this.#folder = paths.install;
     this.#arrivals = new Arrivals(reach);
-    this.#absent = new Absent(new Postponed(this.#folder), reach, tell);
+    this.#absent = new Absent(new Postponed(paths.install), reach, tell);
+    this.#setbacks = new Setbacks(paths.install);
   }
 
   get busy(): boolean {
@@ -49,23 +49,29 @@ export class Newcomers {
   async due({ unprepared, installed, behind }: Waiting): Promise<Waiting> {
     const isFree = this.#finishing === undefined;
     return {
-      unprepared: this.#preparing ? [] : unprepared,
-      installed: isFree && !this.#retries.mustWait ? await this.#arrivals.ready(installed) : [],
-      behind: isFree ? await this.#absent.back(behind) : [],
+      unprepared: this.#preparing ? [] : this.#setbacks.due(unprepared),
+      installed: isFree ? await this.#arrivals.ready(this.#setbacks.due(installed)) : [],
+      behind: isFree ? await this.#absent.back(this.#setbacks.due(behind)) : [],
     };
   }
 
   begin(runner: Runner, { unprepared, installed, behind }: Waiting): void {
+    const { signal, tell } = this.#options;
+    if (signal?.aborted) return;
+    const report = (error: unknown) => tell(formatError(error));
+    // Configs don't wait for other machines to join, because a machine is waiting for each.
     if (unprepared.length > 0)
-      // Beside what else runs: a machine stands there and waits. What fails is tried again at the next look.
-      this.#preparing ??= makeConfigs(runner, unprepared)
-        .catch(() => {})
+      this.#preparing ??= this.#attempt(runner, unprepared, 'get a config', () =>
+        makeConfigs(runner, unprepared, signal),
+      )
+        .catch(report)
         .finally(() => {
           this.#preparing = undefined;
         });
     if (installed.length + behind.length > 0)
-      this.#finishing ??= this.#work(runner, behind, installed)
-        .catch(error => this.#options.tell(`${formatError(error)}\n${this.#retries.failed('')}`))
+      this.#finishing ??= this.#attempt(runner, behind, 'catch up', () => this.#catchUp(runner, behind))
+        .then(() => this.#attempt(runner, installed, 'join', () => this.#join(runner, installed)))
+        .catch(report)
         .finally(() => {
           this.#finishing = undefined;
         });
@@ -76,68 +82,101 @@ export class Newcomers {
     await Promise.allSettled([this.#preparing, this.#finishing]);
   }
 
-  async #work(runner: Runner, behind: string[], installed: string[]): Promise<void> {
-    if (behind.length > 0)
-      await this.#absent.catchUp(runner, behind, this.#running(runner, `back: ${behind.join(', ')}`, []));
-    if (installed.length > 0) await this.#finish(runner, installed);
+  /** Whatever keeps the work from its end is told and recorded, and delays the next try. */
+  async #attempt(
+    runner: Runner,
+    names: string[],
+    goal: string,
+    work: () => Promise<Obstacle | undefined>,
+  ): Promise<void> {
+    const { signal, tell } = this.#options;
+    if (names.length === 0 || signal?.aborted) return;
+    // A machine that has got past the step is no longer stuck, although it may need many minutes more.
+    const unsubscribe = runner.subscribe((event, now) => {
+      if (event.type === 'run.finished' && now?.status === 'done')
+        this.#setbacks.forget(
+          ({ machine, cell }) => names.includes(machine) && cell !== undefined && keyOf(cell) === keyOf(now),
+        );
+    });
+    const obstacle = await work()
+      .catch((error): Obstacle => ({ kind: 'failed', reason: formatError(error) }))
+      .finally(unsubscribe);
+    if (!obstacle) return this.#setbacks.forget(({ machine }) => names.includes(machine));
+    if (signal?.aborted) return;
+    const pause = this.#setbacks.add(names, obstacle);
+    const next = {
+      failed: `The next try is in ${Math.round(pause / 1000)} s.`,
+      stuck: "Waiting won't change that.",
+      stopped: 'To go on: kfs install join',
+    }[obstacle.kind];
+    tell(`${names.join(', ')} couldn't ${goal} yet. ${next}\n  ${obstacleInWords(obstacle)}`);
   }
 
-  #running(runner: Runner, title: string, destroy: string[]): (cells: CellRef[]) => Promise<boolean> {
-    return cells => this.#options.run(runner, { what: [], cells }, title, destroy).catch(() => false);
+  async #catchUp(runner: Runner, names: string[]): Promise<Obstacle | undefined> {
+    if (!(await this.#absent.areBehind(runner, names))) return undefined;
+    const off = await this.#absent.off(othersThan(runner, names));
+    const obstacle = await this.#rounds(runner, [], off, `back: ${names.join(', ')}`);
+    if (!obstacle) await this.#absent.caughtUp(names);
+    return obstacle;
   }
 
-  async #finish(runner: Runner, names: string[]): Promise<void> {
+  async #join(runner: Runner, names: string[]): Promise<Obstacle | undefined> {
     const { paths, tell } = this.#options;
     const title = names.length > 1 ? `new machines: ${names.join(', ')}` : `new machine: ${names[0]}`;
-    const left = runner.joining(names);
-    const atFirst = left();
-    const others = runner.plan()?.machines.flatMap(({ name }) => (names.includes(name) ? [] : [name])) ?? [];
-    const off = await this.#absent.excuse(others, atFirst);
-    const outdated = staleBefore(runner, atFirst, off);
-    const good =
-      (await areInstalled(runner, names, atFirst)) &&
-      (await inRounds(() => left(off), this.#running(runner, title, names)));
-    if (good) {
-      for (const name of names) await new Armings(this.#folder).joined(name);
-      tell(`${names.join(', ')} ${names.length > 1 ? 'have' : 'has'} joined the cluster`);
-      const advice = adviceOnBackup(paths);
-      if (advice) tell(advice);
-      return;
-    }
-    tell(`${names.join(', ')} couldn't join yet. ${this.#retries.failed(title)}`);
-    if (outdated > 0)
-      tell(
-        `The cluster isn't up to date: ${outdated} finished ${outdated > 1 ? 'steps are' : 'step is'} stale, and steps for new machines may need them. Run them first: \`kfs run --stale\``,
-      );
+    const { cells } = runner.joining(names);
+    const off = await this.#absent.excuse(othersThan(runner, names), cells);
+    const obstacle =
+      (await checkInstalled(runner, names, cells)) ?? (await this.#rounds(runner, names, off, title));
+    if (obstacle) return obstacle;
+    for (const name of names) await new Armings(paths.install).joined(name);
+    tell(`${names.join(', ')} ${names.length > 1 ? 'have' : 'has'} joined the cluster`);
+    const advice = adviceOnBackup(paths);
+    if (advice) tell(advice);
+    return undefined;
+  }
+
+  /** Other machines that haven't finished joining are left alone, like those that are off. */
+  async #rounds(
+    runner: Runner,
+    names: string[],
+    off: string[],
+    title: string,
+  ): Promise<Obstacle | undefined> {
+    const { paths, run } = this.#options;
+    const { installed } = await waitingMachines(paths.os, runner.plan());
+    const absent = [...off, ...installed.filter(name => !names.includes(name))];
+    return inRounds(
+      runner,
+      () => runner.joining(names, absent),
+      cells => run(runner, { what: [], cells }, title, names),
+      absent,
+    );
   }
 }
 
-/** How many steps were stale before there were new machines, because of a newer edition of the book, for example. */
-function staleBefore(runner: Runner, left: CellRef[], off: string[]): number {
-  const isLeft = new Set(left.map(keyOf));
-  const gates = new Set(runner.manifest().steps.flatMap(({ id, kind }) => (kind === 'gate' ? [id] : [])));
-  return runner
-    .cells()
-    .filter(({ step, subject }) => !gates.has(step) && !off.includes(subject))
-    .filter(cell => cell.status === 'stale' && !isLeft.has(keyOf(cell))).length;
-}
+const othersThan = (runner: Runner, names: string[]): string[] =>
+  runner.plan()?.machines.flatMap(({ name }) => (names.includes(name) ? [] : [name])) ?? [];
 
 /**
  * An installation is a person's work in the book. Here it is over, and only looked at. The runner then also notices if
  * the machine was there before and has a new disk, so that nothing is done on it any more.
  */
-async function areInstalled(runner: Runner, names: string[], left: CellRef[]): Promise<boolean> {
+async function checkInstalled(
+  runner: Runner,
+  names: string[],
+  left: CellRef[],
+): Promise<Obstacle | undefined> {
   const byHand = new Set(
     runner
       .manifest()
       .steps.flatMap(({ id, kind, handsMs }) => (kind === 'event' || handsMs === undefined ? [] : [id])),
   );
-  const done = runner.cells().filter(({ subject, status }) => names.includes(subject) && status === 'done');
+  const done = runner.cells().filter(({ subject, status }) => names.includes(subject) && status !== 'todo');
   const installations = [...done, ...left]
     .filter(({ step }) => byHand.has(step))
     .map(({ step, subject }) => ({ step, subject }));
-  if (installations.length === 0) return true;
+  if (installations.length === 0) return undefined;
   const selection = { what: [], cells: installations };
   const results = await runner.series(selection, { by: 'join', mode: 'check', all: true, unattended: true });
-  return results.every(({ outcome }) => isGood(outcome));
+  return obstacleIn({ results, stopped: false });
 }

@@ -1,13 +1,17 @@
-/** Steps for machines that were off while others joined, kept in a file until those machines are back. */
-import { readFile } from 'node:fs/promises';
+/** Steps for machines that were off while others joined, noted in a file until those machines are back. */
+
 import { join } from 'node:path';
-import { replaceJson } from '../../install/folder.ts';
+import { z } from 'zod';
+import { readJson } from '../../../base/json-file.ts';
+import { replaceFile } from '../../../base/replace-file.ts';
 
 export interface PostponedStep {
   step: string;
   /** The machine that was off. */
   subject: string;
 }
+
+const schema = z.array(z.object({ step: z.string(), subject: z.string() }));
 
 export class Postponed {
   readonly #file: string;
@@ -26,20 +30,19 @@ export class Postponed {
     const others = (await this.#read()).filter(
       old => !steps.some(({ step, subject }) => step === old.step && subject === old.subject),
     );
-    await replaceJson(this.#file, [...others, ...steps]);
+    replaceFile(this.#file, JSON.stringify([...others, ...steps]), 0o600);
   }
 
   async forget(isOver: (postponed: PostponedStep) => boolean): Promise<void> {
     const all = await this.#read();
     const left = all.filter(one => !isOver(one));
-    if (left.length < all.length) await replaceJson(this.#file, left);
+    if (left.length < all.length) replaceFile(this.#file, JSON.stringify(left), 0o600);
   }
 
   async #read(): Promise<PostponedStep[]> {
-    const text = await readFile(this.#file, 'utf8').catch((error: NodeJS.ErrnoException) => {
-      if (error.code === 'ENOENT') return '[]';
-      throw error;
-    });
-    return JSON.parse(text) as PostponedStep[];
+    return (
+      readJson(this.#file, schema, 'delete the file, and run `kfs run --stale` when all machines are on') ??
+      []
+    );
   }
 }

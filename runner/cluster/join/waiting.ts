@@ -1,11 +1,14 @@
 /** Which machines of the plan are on their way into the cluster, as the files of `kfs install serve` tell. */
+
 import { Armings } from '../../install/arming.ts';
 import { folderOf } from '../../install/folder.ts';
 import { machinesOf } from '../../install/machines.ts';
 import { hasConfig } from '../../install/welcome/describer.ts';
 import { Welcomes } from '../../install/welcome/welcome.ts';
 import type { Plan } from '../../plan/plan.ts';
+import type { StatePaths } from '../../state.ts';
 import { Postponed } from './postponed.ts';
+import { type Setback, Setbacks } from './setbacks.ts';
 
 export interface Waiting {
   /** They have joined the plan by themselves, and wait for their config. */
@@ -29,3 +32,13 @@ export async function waitingMachines(configs: string, plan: Plan | null): Promi
   const postponed = await new Postponed(folder).of(machines.map(({ name }) => name));
   return { unprepared, installed, behind: [...new Set(postponed.map(({ subject }) => subject))] };
 }
+
+export const namesIn = ({ unprepared, installed, behind }: Waiting): string[] => [
+  ...unprepared,
+  ...installed,
+  ...behind,
+];
+
+/** The setbacks of the machines that are still on their way. */
+export const stuckMachines = async (paths: StatePaths, plan: Plan | null): Promise<Setback[]> =>
+  new Setbacks(paths.install).of(namesIn(await waitingMachines(paths.os, plan)));

@@ -3,19 +3,7 @@ import { test } from 'node:test';
 import { compileBook } from '../../book/compile.ts';
 import type { Cell } from '../../events.ts';
 import { CHECKOUT } from '../../state.ts';
-import { impactText, restartedBy } from './impact.ts';
-
-test('the services that a text restarts are named as people name them', () => {
-  const text = `cat > /etc/systemd/system/x.service <<'EOF2'
-ExecStop=/usr/bin/systemctl stop not-now.service
-EOF2
-sudo systemctl daemon-reload
-sudo systemctl restart "ceph-mon@$KFS_MACHINE.service"
-sudo systemctl restart kube-controller-manager.service kube-scheduler.service && true
-ssh n1 'sudo systemctl try-restart "kube-*.service"'
-sudo systemctl --no-pager status etcd`;
-  assert.deepEqual(restartedBy(text), ['ceph-mon', 'kube-controller-manager', 'kube-scheduler', 'kube-*']);
-});
+import { impactText } from './impact.ts';
 
 test('a run says which finished steps it does again, and what that interrupts', async () => {
   const manifest = await compileBook(CHECKOUT);

@@ -20,41 +20,24 @@ export function impactText(
     const subjects = stale.filter(cell => cell.step === step.id).map(({ subject }) => subject);
     return step.kind === 'step' && subjects.length > 0 ? [{ step, subjects }] : [];
   });
-  const kept = changed.filter(({ step }) => step.destroys !== undefined && !destroysAgain(step.id));
-  const again = changed.filter(one => !kept.includes(one));
+  const spared = changed.filter(({ step }) => step.destroys !== undefined && !destroysAgain(step.id));
+  const again = changed.filter(one => !spared.includes(one));
   if (again.length === 0) return '';
   const ids = again.map(({ step }) => step.id);
   const more = ids.length > SHOWN ? `, and ${ids.length - SHOWN} more (kfs status --reasons)` : '';
   const interrupted = new Map<string, Set<string>>();
   for (const { step, subjects } of again)
     for (const subject of subjects)
-      for (const service of restartedBy(step.text))
+      for (const service of step.restarts ?? [])
         interrupted.set(subject, (interrupted.get(subject) ?? new Set()).add(service));
   return [
     `${ids.length === 1 ? 'A finished step runs' : `${ids.length} finished steps run`} again, because the book or your plan has changed:`,
     `  ${ids.slice(0, SHOWN).join(', ')}${more}`,
     ...(interrupted.size > 0 ? ['Each of these services restarts, and is away for some seconds:'] : []),
     ...[...interrupted].map(([subject, services]) => `  ${subject}: ${[...services].join(', ')}`),
-    ...kept.map(
+    ...spared.map(
       ({ step }) => `Your data stays: ${step.id} has changed too, but it doesn't erase anything again.`,
     ),
     '',
   ].join('\n');
-}
-
-/** The services that a step's text restarts or stops, without what tells one instance from another. */
-export function restartedBy(text: string): string[] {
-  const commands = text.matchAll(/(?<![/\w])systemctl +(?:try-restart|restart|stop) +([^\n;&|]+)/g);
-  const units = [...commands]
-    .flatMap(([, names]) => names!.split(/\s+/))
-    .map(name => name.replace(/['"]/g, ''));
-  const names = units
-    .filter(unit => unit !== '' && !unit.startsWith('-'))
-    .map(unit =>
-      unit
-        .replace(/@.*/, '')
-        .replace(/\.(service|target|socket)$/, '')
-        .replace(/(?<=\w)\*$/, ''),
-    );
-  return [...new Set(names)];
 }

@@ -24,7 +24,7 @@ export interface Enrollment {
   /** Makes the machine's config; rejects when it can't, and then somebody else may. */
   prepare(name: string): Promise<void>;
   /** Whether its config was made for other hardware. */
-  isOutdated(machine: InstallMachine): boolean;
+  isOutdated(machine: InstallMachine): boolean | Promise<boolean>;
   /** For a machine for which the router has another address. */
   ownAddress(machine: InstallMachine): OwnAddress;
 }

@@ -3,11 +3,12 @@
  * and what of the program, the plan, the software and the machines takes part in it. A change in one chapter changes
  * its key and all that come after it.
  */
+
 import { hash } from 'node:crypto';
 import type { Manifest, Step } from '../../book/manifest.ts';
 import type { Plan } from '../../plan/plan.ts';
+import { contentsOf } from '../../plan/variables.ts';
 import { inputsOf } from '../../run/environment.ts';
-import { PATH_VARIABLES } from '../../run/fold.ts';
 import { Book, hostOf } from '../../run/subjects.ts';
 import { CHECKOUT, type StatePaths } from '../../state.ts';
 import { digestOfProgram } from './program.ts';
@@ -92,7 +93,7 @@ export function endsChapter({ chapters }: Manifest, book: Book, step: string): b
 }
 
 const valuesOf = (values: Record<string, string>): [string, string][] =>
-  Object.entries(values).filter(([name]) => !PATH_VARIABLES.has(name));
+  Object.entries(values).filter(([name]) => contentsOf(name) !== 'location');
 
 /** Of `kfs`, in a step that changes something; what only shows or looks leaves the state as it is. */
 const commandsIn = ({ kind, text }: Step): string[] =>

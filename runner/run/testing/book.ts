@@ -24,7 +24,15 @@ export function testBook(chapters: Record<string, Words>): Manifest {
     list.push({ ...page, part: 'part', number: `1.${list.length + 1}`, pages: [page] });
   }
   const parts = [{ slug: 'part', title: 'Part', chapters: list.map(({ slug }) => slug) }];
-  return { format: 1, parts, chapters: list, steps, digest: sha256(steps.map(({ digest }) => digest)) };
+  return {
+    format: 1,
+    parts,
+    chapters: list,
+    steps,
+    hooks: {},
+    health: [],
+    digest: sha256(steps.map(({ digest }) => digest)),
+  };
 }
 
 function testStep(chapter: string, key: string, { check, ...said }: StepWords): Step {

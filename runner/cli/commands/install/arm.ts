@@ -1,17 +1,18 @@
 /** `kfs install`, and its commands `arm`, `disarm`, `welcome`, and `status`. Wired by runner/cli/commands/install.ts. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { parseDuration } from '../../../../base/duration.ts';
 import { KfsError } from '../../../../base/errors.ts';
 import { IMAGE_PATH } from '../../../../software/os-image/place.ts';
-import { Postponed } from '../../../cluster/join/postponed.ts';
-import type { Arming, InstallMachine } from '../../../install/arming.ts';
+import { Setbacks } from '../../../cluster/join/setbacks.ts';
+import type { InstallMachine } from '../../../install/arming.ts';
 import { folderOf } from '../../../install/folder.ts';
-import { describeRequest, Requests } from '../../../install/requests.ts';
 import { handTerminal } from '../../terminal/foreground.ts';
 import { armings, type Context, type InstallContext, welcomes } from './context.ts';
 import { registerServing } from './serve.ts';
+import { printStatus } from './status.ts';
 
 /** Returns the command, for what belongs to it and needs the book. */
 export function register(program: Command, context: Context): Command {
@@ -70,6 +71,7 @@ function registerArming(install: Command, context: Context): void {
         await makeReady(where, machine);
         const until = new Date(Date.now() + flags.minutes * 60_000);
         const arming = await armings(where).arm(machine, until, flags.join);
+        new Setbacks(folderOf(where.configs)).forget(setback => setback.machine === name);
         const told = `${name} is armed for ${flags.minutes} minutes. If it starts over the network in this time, the installer overwrites ${machine.disk}.`;
         print(where.json, arming, [told]);
       });
@@ -139,7 +141,7 @@ async function makeReady(
     });
   }
   const config = join(configs, `${name}.ign`);
-  if (existsSync(config) && !enrollment.isOutdated(machine)) return;
+  if (existsSync(config) && !(await enrollment.isOutdated(machine))) return;
   if (!json) process.stdout.write(`creating the config of ${name}\n`);
   await enrollment.prepare(name);
   if (!existsSync(config)) {
@@ -157,29 +159,6 @@ function registerStatus(install: Command, context: Context): void {
       const where = context(command);
       await whereThePlanIs(command, where, () => printStatus(where));
     });
-}
-
-async function printStatus(where: InstallContext): Promise<void> {
-  const all = armings(where);
-  const machines = await Promise.all(
-    where.machines.map(async machine => ({ ...machine, ...(await all.of(machine)) })),
-  );
-  const welcome = await welcomes(where).now();
-  const requests = await new Requests(folderOf(where.configs)).all();
-  const lines = machines.map(({ name, mac, armed, handed }) => {
-    const state = armed ? `armed until ${armed.until}` : handed ? progressOf(handed) : 'not armed';
-    return `${name}  ${mac}  ${state}`;
-  });
-  if (welcome.left > 0) lines.push(`${welcome.left} unknown machines may join until ${welcome.until}`);
-  const postponed = await new Postponed(folderOf(where.configs)).of(machines.map(({ name }) => name));
-  for (const { step, subject } of postponed)
-    lines.push(`${step} runs on ${subject} when that machine is back`);
-  print(where.json, { machines, welcome, requests, postponed }, [...lines, ...requests.map(describeRequest)]);
-}
-
-function progressOf({ joins }: Arming): string {
-  if (joins === undefined) return 'has received its config';
-  return joins ? 'has received its config, and is joining' : 'has joined the cluster';
 }
 
 function print(json: boolean, value: unknown, lines: string[]): void {

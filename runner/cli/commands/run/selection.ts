@@ -5,7 +5,7 @@ import type { Step } from '../../../book/manifest.ts';
 import { assertKnown } from '../../../cluster/open.ts';
 import { chosenSteps } from '../../../run/chosen.ts';
 import type { Runner, Selection } from '../../../run/runner.ts';
-import { subjectsOfStep } from '../../../run/subjects.ts';
+import { subjectsOfStep, unmetCondition } from '../../../run/subjects.ts';
 import { assertMachines, sortWords, type Words } from '../../machine-words.ts';
 
 export interface Asked {
@@ -17,7 +17,7 @@ export interface Asked {
 export function selectionOf(
   runner: Runner,
   words: Words,
-  limits: Pick<Selection, 'from' | 'to' | 'stale'>,
+  limits: Pick<Selection, 'from' | 'to' | 'stale' | 'drills'>,
 ): Asked {
   const known = { manifest: runner.manifest(), plan: runner.plan() };
   const { what, on, destroy } = sortWords(known, words);
@@ -28,7 +28,8 @@ export function selectionOf(
   // Only directly behind an option is a word surely a machine. A later one that nobody knows may be a mistyped step.
   const mayCome = planMayCome ? [...(on?.slice(0, 1) ?? []), ...(destroy?.slice(0, 1) ?? [])] : [];
   assertMachines(known, [...(on ?? []), ...(destroy ?? [])], mayCome);
-  if (!limits.stale && runner.preview(selection).length === 0) refuseNothing(runner, selection, steps);
+  if (!limits.stale && runner.preview(selection).length === 0 && !runner.leftOut(selection))
+    refuseNothing(runner, selection, steps);
   return { selection, ...(destroy && { destroy }) };
 }
 
@@ -41,11 +42,12 @@ function refuseNothing(runner: Runner, { what, subjects }: Selection, steps: Ste
   }
   const named = steps.find(({ id }) => what.includes(id));
   if (!named) return;
-  if (named.several && plan && plan.machines.length < 2)
+  const condition = unmetCondition(named, plan);
+  if (condition === 'several')
     throw new KfsError('usage', `${named.id} is for a cluster of several machines, and the plan has one`, {
       next: 'add a machine to the plan',
     });
-  if (named.dhcp && plan && !plan.network.devices)
+  if (condition === 'dhcp')
     throw new KfsError('usage', `${named.id} is for a cluster that assigns the network's addresses`, {
       next: 'add `network.devices` to the plan',
     });

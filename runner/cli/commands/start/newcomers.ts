@@ -11,9 +11,12 @@ export function letMachinesJoin({ paths, json }: Globals, { runner, series }: Hu
   const tell = (line: string) => {
     if (!json) process.stderr.write(`kfs: ${line}\n`);
   };
+  const ended = new AbortController();
   const newcomers = new Newcomers({
     paths,
-    run: (_runner, selection, title, destroy) => series.run(selection, title, destroy),
+    signal: ended.signal,
+    run: (_runner, selection, title, destroy) =>
+      series.queue(selection, title, { by: 'page', mode: 'run', destroy, signal: ended.signal }),
     tell,
   });
   let timer: NodeJS.Timeout;
@@ -30,5 +33,8 @@ export function letMachinesJoin({ paths, json }: Globals, { runner, series }: Hu
     timer = setTimeout(look, LOOK_MS);
   };
   timer = setTimeout(look, LOOK_MS);
-  return () => clearTimeout(timer);
+  return () => {
+    ended.abort();
+    clearTimeout(timer);
+  };
 }

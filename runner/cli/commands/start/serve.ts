@@ -1,4 +1,5 @@
 /** From the command to the running server, and to its end. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatError, KfsError } from '../../../../base/errors.ts';
@@ -18,10 +19,11 @@ import {
   type ServerAddress,
   writeAddress,
 } from '../../../server/address-file.ts';
+import { serveCommands } from '../../../server/commands.ts';
 import { hasDisplay, openBrowser } from '../../../server/open-browser.ts';
 import { type RunningServer, startServer } from '../../../server/server.ts';
 import { prepareSite } from '../../../server/site-cache.ts';
-import { watchBookAndPlan } from '../../../server/watch.ts';
+import { planChanged, watchBookAndPlan } from '../../../server/watch.ts';
 import { BOOK_FOLDER, CHECKOUT } from '../../../state.ts';
 import { docsFolder, type Globals, paint } from '../../context.ts';
 import { tellDue } from '../../terminal/due.ts';
@@ -45,6 +47,7 @@ export async function start(at: Globals, options: StartOptions): Promise<void> {
   }
   server.hub.planProblem = planProblem;
   saveChapterEnds(at, runner, server.hub);
+  const noCommands = await takeCommands(at, server);
   writeAddress(at.paths.server, { pid: process.pid, url: server.url, book: nameOf(at.book) });
   const unwatch = watch(at, server);
   void runner.resume();
@@ -53,6 +56,7 @@ export async function start(at: Globals, options: StartOptions): Promise<void> {
   const noMore = letMachinesJoin(at, server.hub);
   const signal = await ended();
   noMore();
+  noCommands();
   unwatch();
   removeAddress(at.paths.server);
   const halfWay = lab.working;
@@ -112,6 +116,20 @@ function watch(at: Globals, server: RunningServer): () => void {
     compile: () => compileBook(at.book),
     loadPlan: () => planOrNull(at),
     rebuild: () => prepareSite(sources(at)),
+  });
+}
+
+/** Some file systems have no sockets. The page works there, too. */
+function takeCommands(at: Globals, { hub }: RunningServer): Promise<() => void> {
+  const refresh = async (book?: string) => {
+    planChanged({ hub, loadPlan: () => planOrNull(at) });
+    if (book === undefined || book === hub.runner.manifest().digest) return;
+    hub.runner.setManifest(await compileBook(at.book));
+    hub.announceBook();
+  };
+  return serveCommands(hub, at.paths, refresh).catch((error: Error) => {
+    process.stderr.write(`kfs: \`kfs run\` won't work while this runner runs: ${error.message}\n`);
+    return () => {};
   });
 }
 

@@ -1,0 +1,133 @@
+/** The real engine's ordering and refusals without machines: every step succeeds if its needs are proven. */
+
+import type { Manifest } from '../../book/manifest.ts';
+import type { JournalEvent } from '../../events.ts';
+import type { Recorded } from '../../journal/journal.ts';
+import type { Machine } from '../../machine/machine.ts';
+import type { Plan } from '../../plan/plan.ts';
+import { statePaths } from '../../state.ts';
+import { Core } from '../core.ts';
+import { Cells } from '../derive.ts';
+import { inputsOf } from '../environment.ts';
+import { Hosts } from '../hosts.ts';
+import { joining } from '../joining.ts';
+import { inRounds, type Obstacle } from '../rounds.ts';
+import type { RunRequest, RunResult, Selection } from '../runner.ts';
+import { runSeries } from '../series.ts';
+import { type Book, hostOf, keyOf } from '../subjects.ts';
+import { interrupts } from '../turns.ts';
+import { unprovenNeed } from '../unproven-need.ts';
+
+const WELL = { capture: async () => ({ status: 0, output: '', timedOut: false }) } as unknown as Machine;
+
+/** No build changes during a simulation, so the variables are computed once instead of after each event. */
+class FixedCore extends Core {
+  readonly #inputs = inputsOf(this.book.plan, this.paths);
+
+  override cellsUnder(book: Book): Cells {
+    return new Cells({ book, history: this.history, inputs: this.#inputs });
+  }
+}
+
+export class Simulation {
+  readonly core: Core;
+  readonly refusals: string[] = [];
+  /** The cells that have run, in order. */
+  readonly ran: string[] = [];
+  readonly #events: Recorded[];
+  #off: string[] = [];
+
+  constructor(manifest: Manifest, plan: Plan, events: Recorded[] = []) {
+    this.#events = events;
+    const journal = {
+      events: (since = 0) => events.slice(since),
+      text: () => undefined,
+    } as unknown as Core['journal'];
+    this.core = new FixedCore({
+      manifest,
+      plan,
+      journal,
+      paths: statePaths('/nowhere'),
+      hosts: new Hosts(() => WELL),
+      power: () => null,
+      patienceMs: 0,
+    });
+  }
+
+  /** A copy of the journal under another plan or book. */
+  under(plan: Plan, manifest = this.core.book.manifest): Simulation {
+    return new Simulation(manifest, plan, [...this.#events]);
+  }
+
+  /** From now on, the name belongs to a machine on which nothing has run. */
+  blank(machine: string): void {
+    this.#append({
+      type: 'machine.seen',
+      at: 0,
+      machine,
+      identity: `disk-${this.#events.length}`,
+      bootId: '',
+    });
+  }
+
+  run(selection: Selection): Promise<RunResult[]> {
+    const runCell = async (_core: Core, request: RunRequest) => this.#runCell(request);
+    return runSeries(
+      this.core,
+      selection,
+      { by: 'test', mode: 'run' },
+      { parallel: 4, refreshPlan: () => false, runCell },
+    );
+  }
+
+  join(names: string[], off: string[] = []): Promise<Obstacle | undefined> {
+    this.#off = off;
+    return inRounds(
+      { cell: (step, subject) => this.core.cells().cell({ step, subject }) },
+      () => joining(this.core, names, off),
+      async cells => ({ results: await this.run({ what: [], cells }), stopped: false }),
+      off,
+    );
+  }
+
+  #runCell({ step: id, subject, digest, by, mode }: RunRequest): RunResult {
+    const { core } = this;
+    const step = core.step(id);
+    const result = { run: `run-${this.#events.length}`, step: id, subject, durationMs: 0, reason: '' };
+    // As if each machine had installed itself over the network, without the stick.
+    const need = unprovenNeed(core, { step, subject }, ({ byHand }) => !byHand);
+    const waits =
+      this.#off.length > 0 &&
+      (this.#off.includes(subject) || step.allMachines || interrupts(core, step, subject));
+    if (need || waits) {
+      const reason = need?.message ?? `waits for ${this.#off}`;
+      this.refusals.push(`${id} ${subject}: ${reason}`);
+      return { ...result, outcome: 'refused', reason, code: need?.code ?? 'machine-unreachable' };
+    }
+    if (core.cells().proven(result)) return { ...result, outcome: 'proven' };
+    if (hostOf(step, subject) !== 'workstation' && !core.history.machine(subject)) this.blank(subject);
+    const { run } = result;
+    const [identity, inputs] = [core.history.identity(subject), core.cells().inputs(step, subject)];
+    this.#append({
+      type: 'run.started',
+      at: 0,
+      run,
+      step: id,
+      kind: step.kind,
+      subject,
+      identity,
+      digest,
+      inputs,
+      mode,
+      by,
+    });
+    this.#append({ type: 'run.finished', at: 0, run, outcome: 'done', reason: '' });
+    this.ran.push(keyOf(result));
+    return { ...result, outcome: 'done' };
+  }
+
+  #append(event: JournalEvent): void {
+    this.#events.push({ seq: this.#events.length + 1, event });
+    this.core.catchUp();
+  }
+}

@@ -1,0 +1,115 @@
+/** The rules of a turn, over real supervisors. A file `sick-NAME` makes a machine unwell. */
+import assert from 'node:assert/strict';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import type { SeriesOptions } from './runner.ts';
+import { type StepWords, testBook, testPlan, type Words } from './testing/book.ts';
+import { openDesk, stateDir } from './testing/desk.ts';
+
+const WELL = 'test ! -e ../../sick-$KFS_MACHINE\n';
+const logs = (word: string, more = '', words: StepWords = {}): StepWords => ({
+  on: 'all',
+  turn: 'db',
+  text: `echo ${word} $KFS_MACHINE >>../../log\n${more}\ntouch ${word}\n`,
+  check: `test -e ${word}\n`,
+  ...words,
+});
+const RESTART = logs('restart', 'rm -f ../../sick-$KFS_MACHINE', { restarts: ['db'], installs: true });
+
+async function cluster(t: TestContext, words: Words) {
+  const book = testBook({ a: words });
+  const manifest = { ...book, health: [{ services: ['db'], text: WELL, place: book.steps[0]!.place }] };
+  const desk = await openDesk(t, {
+    manifest,
+    paths: stateDir(t),
+    plan: testPlan(['etcd'], ['etcd'], ['etcd']),
+  });
+  const touch = (name: string) => writeFileSync(join(desk.paths.root, name), '');
+  touch('log');
+  return {
+    desk,
+    touch,
+    series: (mode: SeriesOptions['mode'] = 'run') => desk.runner.series({ what: [] }, { by: 'test', mode }),
+    /** What has run since the last call. */
+    log() {
+      const lines = readFileSync(join(desk.paths.root, 'log'), 'utf8').split('\n').filter(Boolean);
+      touch('log');
+      return lines;
+    },
+  };
+}
+
+test('a machine does all steps of a turn before the next one, also with single requests', async t => {
+  const { desk, series, log } = await cluster(t, {
+    'gate:well': { on: 'all', turn: 'db', text: WELL },
+    'step:drain': logs('drain'),
+    'step:start': logs('start'),
+  });
+  await desk.run('drain', 'n2');
+  assert.match((await desk.run('drain', 'n1')).reason, /n2 hasn't finished its turn/);
+  await series();
+  assert.deepEqual(log(), ['drain n2', 'start n2', 'drain n1', 'start n1', 'drain n3', 'start n3']);
+});
+
+test('while one machine has the turn, another is refused, and waits for it after a restart of the runner', async t => {
+  const slow = logs('down', 'until test -e ../../go; do sleep 0.05; done; echo up $KFS_MACHINE >>../../log');
+  const { desk, touch, log } = await cluster(t, { 'step:slow': slow });
+  void desk.run('slow', 'n1');
+  await desk.event('run.shipped');
+  assert.match((await desk.run('slow', 'n2')).reason, /take turns, and n1 is running `slow`/);
+  const second = (await desk.reopen()).run('slow', 'n2');
+  touch('go');
+  assert.equal((await second).outcome, 'done');
+  assert.deepEqual(log(), ['down n1', 'up n1', 'down n2', 'up n2']);
+});
+
+test('a first installation runs side by side, although a machine is unwell', async t => {
+  const meet = 'until test "$(wc -l <../../log)" = 3; do sleep 0.05; done';
+  const { series, touch } = await cluster(t, {
+    'step:start': logs('start', meet, { restarts: ['db'], installs: true }),
+  });
+  touch('sick-n3');
+  assert.deepEqual(
+    (await series()).map(({ outcome }) => outcome),
+    ['done', 'done', 'done'],
+  );
+});
+
+test('no well machine restarts while another is unwell, and the unwell ones are repaired first', async t => {
+  const { desk, series, touch, log } = await cluster(t, { 'step:restart': RESTART });
+  await series();
+  log();
+  touch('sick-n2');
+  touch('sick-n3');
+  const refused = await desk.run('restart', 'n1', { mode: 'force' });
+  assert.equal(refused.code, 'machine-unwell');
+  assert.match(refused.reason, /n2 is unwell \(db: exit status 1.*repair n2 first/);
+  assert.equal((await desk.run('restart', 'n1')).outcome, 'proven', 'a step that need not run needs no turn');
+  await series('force');
+  assert.deepEqual(log(), ['restart n2', 'restart n3', 'restart n1']);
+});
+
+test('a member that has lost its disk counts as unwell', async t => {
+  const { desk, series } = await cluster(t, { 'step:restart': RESTART });
+  await series();
+  await desk.runner.forget(['n3']);
+  assert.match((await desk.run('restart', 'n1', { mode: 'force' })).reason, /n3 is unwell.*installed again/);
+});
+
+test('a machine that is unwell after its turn ends the turn', async t => {
+  const { series, log } = await cluster(t, {
+    'step:break': logs('break', 'touch ../../sick-$KFS_MACHINE'),
+    'gate:well': { on: 'all', turn: 'db', text: WELL },
+  });
+  assert.match((await series())[0]!.reason, /the step ran, but n1 is unwell/);
+  assert.deepEqual(log(), ['break n1']);
+});
+
+test("without a health test, the step's own check tells whether the others are well", async t => {
+  const { desk, series } = await cluster(t, { 'step:start': logs('start') });
+  await series();
+  rmSync(join(desk.paths.root, 'side', 'n2', 'start'));
+  assert.equal((await desk.run('start', 'n3', { mode: 'force' })).code, 'machine-unwell');
+  assert.equal((await desk.run('start', 'n2')).outcome, 'done');
+});

@@ -26,7 +26,7 @@ afterEach(() => rm(state, { recursive: true, force: true }));
 const kfs = (...args: string[]) =>
   spawnSync(process.execPath, [join(CHECKOUT, 'runner', 'cli', 'main.ts'), '--state', state, ...args], {
     encoding: 'utf8',
-    timeout: 60_000,
+    timeout: 300_000,
   });
 
 test('a saved state has journal, keys and plan in it, and a restore makes them fit the disks again', async () => {

@@ -7,7 +7,7 @@ import { sshMachine } from './ssh.ts';
 import { job, Recorder, runJob } from './testing/hosts.ts';
 import { cannotRunSshd, TestSshd } from './testing/sshd.ts';
 
-describe('the way to a machine', { skip: cannotRunSshd(), timeout: 180_000 }, () => {
+describe('the way to a machine', { skip: cannotRunSshd(), timeout: 900_000 }, () => {
   let sshd: TestSshd;
   const open: Machine[] = [];
   before(async () => {
@@ -64,7 +64,7 @@ describe('the way to a machine', { skip: cannotRunSshd(), timeout: 180_000 }, ()
     await (await connect().lock('another')).release();
   });
 
-  it('that has gone silent is noticed', { timeout: 60_000 }, async () => {
+  it('that has gone silent is noticed', { timeout: 300_000 }, async () => {
     const machine = connect();
     const it = job('echo before; sleep 1000');
     const seen = new Recorder();

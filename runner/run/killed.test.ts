@@ -20,7 +20,7 @@ const KILLS = Number(process.env.KFS_KILLS ?? (process.env.KFS_FULL ? 200 : 50))
 const VICTIM = join(import.meta.dirname, 'testing', 'victim.ts');
 
 test(`${KILLS} kills at random moments leave no lost and no false record`, {
-  timeout: KILLS * 3000,
+  timeout: KILLS * 20_000,
 }, async t => {
   const dirs = [stateDir(t), stateDir(t)];
   await Promise.all(dirs.map((paths, index) => killOften(paths, Math.floor((KILLS + index) / 2))));

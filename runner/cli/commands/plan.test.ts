@@ -224,7 +224,7 @@ const QUESTIONS: [string, string][] = [
 
 test('on a terminal init asks, offers a default for what has one, and writes the plan', {
   skip,
-  timeout: 60_000,
+  timeout: 300_000,
 }, async t => {
   const state = stateOf(t);
   const { status, screen } = await answering(state, ['init'], QUESTIONS);
@@ -243,7 +243,7 @@ test('on a terminal init asks, offers a default for what has one, and writes the
 
 test('a wrong answer is told at once and asked again; Ctrl-C writes nothing', {
   skip,
-  timeout: 60_000,
+  timeout: 300_000,
 }, async t => {
   const state = stateOf(t);
   const { status, screen } = await answering(

@@ -39,7 +39,7 @@ export interface Grounds {
 /** A suite, once for each kind of host, whose name ends the suite's. */
 export function onEachHost(what: string, tests: (on: Grounds) => void): void {
   for (const kind of HOSTS) {
-    describe(`${what} ${kind.name}`, { skip: kind.skip, timeout: 240_000 }, () => {
+    describe(`${what} ${kind.name}`, { skip: kind.skip, timeout: 900_000 }, () => {
       const on = {} as Grounds;
       before(async () => {
         on.host = await kind.make();

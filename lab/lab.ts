@@ -284,7 +284,7 @@ export class Lab {
     }
   }
 
-  /** Keeps the disks, with files and folders that the caller names; `whole`: they are all of the state around. */
+  /** Saves the disks, with files and folders that the caller names; `whole`: they are all of the state around. */
   async save(name: string, folders: string[] = [], whole = false, report?: Report): Promise<void> {
     const work = async () => {
       this.refuseWhileOn(await this.status(), `saving ${name}`);
@@ -314,10 +314,10 @@ export class Lab {
   }
 
   /**
-   * Keeps all disks and the state folder around the lab as they are at one moment. Machines that are on go on, after
+   * Saves all disks and the state folder around the lab as they are at one moment. Machines that are on go on, after
    * seconds in which they stood still; what they had not flushed is not in it, as after a power cut.
    */
-  async keep(
+  async saveCheckpoint(
     name: string,
     about: About,
     parts: StateParts,
@@ -329,11 +329,11 @@ export class Lab {
       const root = dirname(this.paths.root);
       const disks = relative(root, this.paths.machines);
       const still = (copy: () => Promise<void>) => heldStill(this.paths, copy);
-      await states.keep(name, about, { ...parts, root, disks, still }, signal);
+      await states.save(name, about, { ...parts, root, disks, still }, signal);
     });
   }
 
-  /** Puts a kept state back: machines that are on lose their power, and all are off then. `present`: see `restore.ts`. */
+  /** Restores a checkpoint: machines that are on lose their power, and all are off then. `present`: see `restore.ts`. */
   async restoreCheckpoint(
     name: string,
     present: string[],

@@ -70,7 +70,7 @@ export async function restore(
 }
 
 /**
- * The same for a state that is kept for every lab. `root`: the folder that its paths begin at. `settle` may change what
+ * The same for a checkpoint. `root`: the folder that its paths begin at. `settle` may change what
  * comes back, in the folder where it is prepared.
  */
 export async function restoreCheckpoint(
@@ -84,9 +84,9 @@ export async function restoreCheckpoint(
   await replaceAll(paths, name, present, async () => {
     await needLabSpace(paths.root, await states.size(name), `restoring ${name}`);
     const folder = join(paths.restoring, 'kept');
-    const kept = await states.copyTo(name, folder);
+    const restored = await states.copyTo(name, folder);
     await settle(folder);
-    return kept.map(path => ({ draft: join('kept', path), to: join(root, path) }));
+    return restored.map(path => ({ draft: join('kept', path), to: join(root, path) }));
   });
 }
 

@@ -1,3 +1,5 @@
+/** The way into the lab for ssh: a configuration that goes through the lab's namespace, and never over the host's network. */
+
 import { findProgram } from '../base/host-packages.ts';
 import { replaceFile } from '../base/replace-file.ts';
 import type { LabPaths } from './paths.ts';

@@ -1,3 +1,5 @@
+/** An OCI layout on disk: whether it is as it was made, which its own names say. */
+
 import { join } from 'node:path';
 import { z } from 'zod';
 import { readJsonIfIntact } from '../base/json-file.ts';

@@ -1,3 +1,8 @@
+/**
+ * The digests that this project pins, by path in the mirror: in `software/SHA256SUMS` what every mirror has, in
+ * `software/optional.SHA256SUMS` what is made only when it is asked for.
+ */
+
 import { join } from 'node:path';
 import { KfsError } from '../base/errors.ts';
 import { replaceFile } from '../base/replace-file.ts';

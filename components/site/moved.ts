@@ -1,3 +1,9 @@
+/**
+ * Links to a place in a chapter go on working when its text moves: to another page of the chapter, or below a heading
+ * with other words. The table is made of the pages as they are; `content/released.json` has the headings of published
+ * editions, each with the step next to it, because steps keep their names; where none is near, with today's heading.
+ */
+
 import { join } from 'node:path';
 import { z } from 'zod';
 import { readJson } from '../../base/json-file.ts';

@@ -1,3 +1,5 @@
+/** "Times and sizes": what the recorded run took, by chapter and by step, in seconds and in builds of etcd. */
+
 import { join } from 'node:path';
 import { readJson } from '../../base/json-file.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';

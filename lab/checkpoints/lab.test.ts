@@ -1,4 +1,4 @@
-/** Machines that are kept while they run, and put back. */
+/** Machines that are saved while they run, and put back. */
 import assert from 'node:assert/strict';
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -9,7 +9,7 @@ import type { Lab } from '../lab.ts';
 import { closedLab, noLab, planOf, sshTo, switchOn } from '../testing/support.ts';
 import { CheckpointStore } from './states.ts';
 
-describe('a lab that is kept', { skip: noLab, timeout: 1_200_000 }, () => {
+describe('a lab that is saved', { skip: noLab, timeout: 1_200_000 }, () => {
   let folder: string;
   let lab: Lab;
   let image: string;
@@ -19,9 +19,9 @@ describe('a lab that is kept', { skip: noLab, timeout: 1_200_000 }, () => {
   const ssh = (name: string, command: string) => sshTo(lab, image, name, command);
 
   before(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'kfs-kept-'));
+    folder = await mkdtemp(join(tmpdir(), 'kfs-saved-'));
     image = await ensureTestImage();
-    states = new CheckpointStore(join(folder, 'kept'));
+    states = new CheckpointStore(join(folder, 'saved'));
     await mkdir(join(folder, 'state'));
     lab = closedLab(join(folder, 'state', 'lab'));
     await lab.up({ plan: await planOf(folder, 2), settings: { image, memory: 512, disk: 2, data: 1 } });
@@ -37,9 +37,9 @@ describe('a lab that is kept', { skip: noLab, timeout: 1_200_000 }, () => {
     // Both write the time, as fast as they can, from before the moment until after it.
     const tick = 'while :; do date +%s%N > /root/tick; sync /root/tick; done';
     for (const name of ['n1', 'n2'])
-      await ssh(name, `echo kept > /root/file; sync; nohup sh -c '${tick}' >/dev/null 2>&1 &`);
+      await ssh(name, `echo saved > /root/file; sync; nohup sh -c '${tick}' >/dev/null 2>&1 &`);
     const booted = await ssh('n1', 'cat /proc/sys/kernel/random/boot_id');
-    await lab.keep('moment', {}, parts, states);
+    await lab.saveCheckpoint('moment', {}, parts, states);
     assert.equal(await ssh('n1', 'cat /proc/sys/kernel/random/boot_id'), booted, 'it has not been restarted');
     await writeFile(journal(), 'now');
     for (const name of ['n1', 'n2']) await ssh(name, 'rm /root/file; sync');
@@ -53,8 +53,8 @@ describe('a lab that is kept', { skip: noLab, timeout: 1_200_000 }, () => {
     await Promise.all(['n1', 'n2'].map(name => switchOn(lab, name)));
     const ticks: number[] = [];
     for (const name of ['n1', 'n2']) {
-      const [kept, tick] = (await ssh(name, 'cat /root/file /root/tick')).split('\n');
-      assert.equal(kept, 'kept');
+      const [saved, tick] = (await ssh(name, 'cat /root/file /root/tick')).split('\n');
+      assert.equal(saved, 'saved');
       ticks.push(Number(tick) / 1e9);
     }
     assert.ok(Math.abs(ticks[0]! - ticks[1]!) < 2, `one moment for both, not ${ticks.join(' and ')}`);

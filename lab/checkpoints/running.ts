@@ -1,3 +1,5 @@
+/** What a checkpoint needs from a running lab: a pause of all machines, and a description of their hardware. */
+
 import { basename, dirname } from 'node:path';
 import { ask } from '../keeper/protocol.ts';
 import { keeperPid } from '../launch.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { randomBytes } from 'node:crypto';
+import { hash, randomBytes } from 'node:crypto';
 import {
   mkdir,
   mkdtemp,
@@ -15,6 +15,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, test } from 'node:test';
+import { zstdCompressSync } from 'node:zlib';
 import { diskUse } from '../disks.ts';
 import { CheckpointStore, type RunningLab } from './states.ts';
 
@@ -57,9 +58,9 @@ const running = (still: RunningLab['still'] = copy => copy()): RunningLab => ({
 });
 
 test('a state comes back as it was: holes, modes, links and what was written while it was being copied', async () => {
-  const states = new CheckpointStore(join(folder, 'kept'));
+  const states = new CheckpointStore(join(folder, 'store'));
   await utimes(join(root, 'pki', 'key'), 1e9, 1e9);
-  await states.keep(
+  await states.save(
     'etcd',
     {},
     running(async copy => {
@@ -85,9 +86,9 @@ test('a state comes back as it was: holes, modes, links and what was written whi
   assert.equal((await stat(join(to, 'mirror/program'))).ino, (await stat(join(root, 'mirror/program'))).ino);
 });
 
-test('a piece in which one byte changes after the first reading is kept as it is afterwards', async () => {
-  const states = new CheckpointStore(join(folder, 'kept'));
-  await states.keep(
+test('a block in which one byte changes after the first reading is saved as it is afterwards', async () => {
+  const states = new CheckpointStore(join(folder, 'store'));
+  await states.save(
     'etcd',
     {},
     running(async copy => {
@@ -103,70 +104,124 @@ test('a piece in which one byte changes after the first reading is kept as it is
 });
 
 test('states share what they have in common, and the oldest goes when all are too large', async () => {
-  const kept = join(folder, 'kept');
-  const states = new CheckpointStore(kept, 5 * MIB);
-  const keep = (name: string) => states.keep(name, { name }, running());
+  const store = join(folder, 'store');
+  const states = new CheckpointStore(store, 5 * MIB);
+  const save = (name: string) => states.save(name, { name }, running());
   await writeAt(100 * MIB, randomBytes(MIB));
-  await keep('one');
-  const alone = await diskUse([kept]);
+  await save('one');
+  const alone = await diskUse([store]);
   await writeAt(5 * MIB, Buffer.from('b'));
-  await keep('two');
-  assert.ok((await diskUse([kept])) < alone * 1.5, 'the second costs what is new in it');
+  await save('two');
+  assert.ok((await diskUse([store])) < alone * 1.5, 'the second costs what is new in it');
   assert.deepEqual(await names(states), ['two', 'one']);
   await states.copyTo('one', join(folder, 'used'));
   await writeAt(200 * MIB, randomBytes(5 * MIB));
-  await keep('three');
+  await save('three');
   assert.deepEqual(await names(states), ['three']);
   await states.copyTo('three', join(folder, 'three'));
 });
 
-test('a save that fails leaves no state and none of its pieces; the one of that name before it stays', async () => {
-  const kept = join(folder, 'kept');
-  const states = new CheckpointStore(kept);
-  await states.keep('etcd', {}, running());
-  const before = await diskUse([kept]);
+test('a save that fails leaves no state and none of its blocks; the one of that name before it stays', async () => {
+  const store = join(folder, 'store');
+  const states = new CheckpointStore(store);
+  await states.save('etcd', {}, running());
+  const before = await diskUse([store]);
   await writeAt(50 * MIB, randomBytes(65536));
   const full = async (copy: () => Promise<void>) => {
     await copy();
     throw new Error('no space left');
   };
-  await assert.rejects(states.keep('etcd', {}, running(full)), /no space left/);
-  assert.equal(await diskUse([kept]), before);
+  await assert.rejects(states.save('etcd', {}, running(full)), /no space left/);
+  assert.equal(await diskUse([store]), before);
   assert.deepEqual(await names(states), ['etcd']);
 });
 
 test('a save ends before the disk is full, and says so', async () => {
-  const states = new CheckpointStore(join(folder, 'kept'), 2 ** 40, Number.MAX_SAFE_INTEGER);
-  await assert.rejects(states.keep('etcd', {}, running()), /is almost full/);
+  const states = new CheckpointStore(join(folder, 'store'), 2 ** 40, Number.MAX_SAFE_INTEGER);
+  await assert.rejects(states.save('etcd', {}, running()), /is almost full/);
   assert.deepEqual(await names(states), []);
 });
 
 test('programs that a state shares with the folder that it is of count, once for all states', async () => {
-  const states = new CheckpointStore(join(folder, 'kept'), 5 * MIB);
+  const states = new CheckpointStore(join(folder, 'store'), 5 * MIB);
   await writeFile(join(root, 'mirror', 'large'), randomBytes(3 * MIB));
-  for (const name of ['one', 'two']) await states.keep(name, {}, running());
+  for (const name of ['one', 'two']) await states.save(name, {}, running());
   assert.deepEqual(await names(states), ['two', 'one']);
   await rm(join(root, 'mirror', 'large'));
   await writeFile(join(root, 'mirror', 'large'), randomBytes(3 * MIB));
-  await states.keep('three', {}, running());
+  await states.save('three', {}, running());
   assert.deepEqual(await names(states), ['three']);
 });
 
-test('a damaged piece is never taken for a good one', async () => {
-  const kept = join(folder, 'kept');
-  const states = new CheckpointStore(kept);
-  await states.keep('etcd', {}, running());
-  const [piece] = (await readdir(join(kept, '.blocks'))).filter(name => !name.startsWith('.'));
-  await writeFile(join(kept, '.blocks', piece!), 'x');
-  await assert.rejects(states.copyTo('etcd', join(folder, 'back')));
+const DAMAGE: Record<string, (file: string) => Promise<void>> = {
+  empty: file => writeFile(file, ''),
+  garbled: file => writeFile(file, 'this is not compressed'),
+  truncated: async file => writeFile(file, (await readFile(file)).subarray(0, 12)),
+  flipped: async file =>
+    writeFile(
+      file,
+      (await readFile(file)).map((byte, at) => (at === 10 ? byte ^ 1 : byte)),
+    ),
+  exchanged: file => writeFile(file, zstdCompressSync('public')),
+  missing: file => rm(file),
+};
+const blockOfKey = () => join(folder, 'store', '.blocks', hash('sha256', 'secret'));
+
+for (const [kind, damage] of Object.entries(DAMAGE)) {
+  test(`the next save repairs a block that is ${kind}`, async () => {
+    const states = new CheckpointStore(join(folder, 'store'));
+    await states.save('one', {}, running());
+    await damage(blockOfKey());
+    await states.save('two', {}, running());
+    for (const name of ['two', 'one']) {
+      await states.copyTo(name, join(folder, name));
+      assert.equal(await readFile(join(folder, name, 'pki', 'key'), 'utf8'), 'secret');
+    }
+  });
+
+  test(`a restore removes a block that is ${kind}, and only the checkpoints that need it`, async () => {
+    const states = new CheckpointStore(join(folder, 'store'));
+    for (const name of ['one', 'two']) await states.save(name, {}, running());
+    await states.save('without', {}, { ...running(), copied: [] });
+    await damage(blockOfKey());
+    await assert.rejects(states.copyTo('two', join(folder, 'two')), {
+      code: 'lab-failed',
+      message: /damaged/,
+    });
+    await assert.rejects(stat(blockOfKey()), { code: 'ENOENT' });
+    assert.deepEqual(await names(states), ['without']);
+    await states.copyTo('without', join(folder, 'without'));
+  });
+}
+
+test('a block of an older version is restored, and an intact one is not written again', async () => {
+  const states = new CheckpointStore(join(folder, 'store'));
+  await states.save('one', {}, running());
+  const { ino } = await stat(blockOfKey());
+  await states.save('two', {}, running());
+  assert.equal((await stat(blockOfKey())).ino, ino);
+  await writeFile(blockOfKey(), zstdCompressSync('secret'));
+  await states.copyTo('one', join(folder, 'one'));
+});
+
+test('what a power failure has left of a checkpoint spoils no other', async () => {
+  const store = join(folder, 'store');
+  const states = new CheckpointStore(store);
+  await states.save('one', {}, running());
+  for (const file of ['about.json', 'state.json']) await writeFile(join(store, 'one', file), '');
+  await mkdir(join(store, '.two.draft'));
+  assert.deepEqual(await names(states), []);
+  await states.save('two', {}, running());
+  assert.deepEqual((await readdir(store)).sort(), ['.blocks', '.lock', 'two']);
+  await states.copyTo('two', join(folder, 'two'));
 });
 
 test('a save that is interrupted holds no machine still, and the state of before stays', async () => {
-  const states = new CheckpointStore(join(folder, 'kept'));
-  await states.keep('etcd', { from: 'before' }, running());
+  const states = new CheckpointStore(join(folder, 'store'));
+  await states.save('etcd', { from: 'before' }, running());
   const never = () => assert.fail('the machines were held still');
   const signal = AbortSignal.abort(new Error('interrupted'));
-  await assert.rejects(states.keep('etcd', {}, running(never), signal), /^Error: interrupted$/);
+  await assert.rejects(states.save('etcd', {}, running(never), signal), /^Error: interrupted$/);
   assert.deepEqual(await states.list(), [{ name: 'etcd', about: { from: 'before' } }]);
   await states.copyTo('etcd', join(folder, 'back'));
   assert.equal(await readFile(join(folder, 'back', 'pki', 'key'), 'utf8'), 'secret');

@@ -1,33 +1,37 @@
 /**
- * States of a whole lab that are kept in the cache folder, for any checkout: the disks of all machines at one moment,
- * and the state folder that belongs to them. What they have in common is there once. The oldest go when all together
- * are too large; one that is not whole has no name, and is not found.
+ * The checkpoints in the cache, for all checkouts. A checkpoint has the disks of a lab's machines at one moment, and
+ * the state directory that belongs to them. It gets its name only when it's complete and flushed. The least recently
+ * used ones are removed when the store grows too large.
  */
-import { mkdir, readdir, readFile, rename, rm, stat, statfs, utimes, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, rename, rm, stat, statfs, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
+import { z } from 'zod';
 import { KfsError } from '../../base/errors.ts';
+import { readJsonIfIntact } from '../../base/json-file.ts';
+import { flush, replaceFile } from '../../base/replace-file.ts';
 import { cacheFolder, takeLock } from '../../software/builder/cache.ts';
 import { run } from '../../software/builder/process.ts';
 import { filesAt } from '../disks.ts';
-import { Blocks } from './blocks.ts';
-import { BLOCK, type Entry, putTree, storeTree } from './tree.ts';
+import { BLOCK, Blocks, DamagedBlock } from './blocks.ts';
+import { entrySchema, putTree, storeTree } from './tree.ts';
 
 const GIB = 2 ** 30;
 /** All together on the disk, bytes. */
 const LIMIT = 20 * GIB;
-/** What stays free for the machines and everybody else: less than this, and nothing is kept. */
+/** What stays free for the machines and everybody else: less than this, and nothing is saved. */
 const RESERVE = 5 * GIB;
 /** A save that would leave less than this ends, because a machine on a full disk loses what it writes. */
 const SPARE = 2 * GIB;
 
-/** Paths relative to the folder that all of it is in. */
-interface Checkpoint {
+/** `state.json`. Its paths are relative to the state directory. */
+const checkpointSchema = z.object({
   /** Milliseconds since 1970. */
-  savedAt: number;
-  trees: { path: string; entries: Entry[] }[];
-  /** Folders whose files are never changed, only replaced: kept as second names of the same files. */
-  linked: string[];
-}
+  savedAt: z.number(),
+  trees: z.array(z.object({ path: z.string(), entries: z.array(entrySchema) })),
+  /** Directories whose files are only ever replaced, so that hard links are enough to save them. */
+  linked: z.array(z.string()),
+});
+type Checkpoint = z.infer<typeof checkpointSchema>;
 
 export interface StateParts {
   /** Folders and files at `root`, copied while nothing changes them. */
@@ -42,10 +46,11 @@ export interface RunningLab extends StateParts {
   still(copy: () => Promise<void>): Promise<void>;
 }
 
-/** What whoever keeps a state writes beside it, to find it again. */
-export type About = Record<string, string | boolean>;
+/** `about.json`: the caller's labels, by which it finds a checkpoint again. */
+const aboutSchema = z.record(z.string(), z.union([z.string(), z.boolean()]));
+export type About = z.infer<typeof aboutSchema>;
 
-/** Files of a process that works there: they are of no use to another. */
+/** Locks and shared memory of the running process, which are of no use to a later one. */
 const OF_A_PROCESS = /^owner\.(lock|pid)$|-shm$/;
 
 export class CheckpointStore {
@@ -62,41 +67,45 @@ export class CheckpointStore {
   /** The most recently used first. */
   async list(): Promise<{ name: string; about: About }[]> {
     const names = (await this.#all()).reverse();
-    const read = (name: string) => readFile(join(this.#dir, name, 'about.json'), 'utf8');
-    return Promise.all(names.map(async name => ({ name, about: JSON.parse(await read(name)) as About })));
+    return names.flatMap(name => {
+      const about = readJsonIfIntact(join(this.#dir, name, 'about.json'), aboutSchema);
+      return about ? [{ name, about }] : [];
+    });
   }
 
-  /** Keeps what is in `root`. `signal` gives the save up, and an older state of this name stays. */
-  async keep(
+  /** Saves the lab in `root`. If the save fails or is aborted, an older checkpoint of this name stays. */
+  async save(
     name: string,
     about: About,
     { root, copied, linked, disks, still }: RunningLab,
     signal?: AbortSignal,
   ): Promise<void> {
     await this.#locked(async blocks => {
-      const pieces = {
+      const abortable = {
         put: (bytes: Buffer) => {
           signal?.throwIfAborted();
           return blocks.put(bytes);
         },
       };
+      await this.#removeDrafts(blocks);
       await this.#needRoom(blocks);
       const draft = join(this.#dir, `.${name}.draft`);
-      await rm(draft, { recursive: true, force: true });
       await mkdir(draft);
       try {
-        await storeTree(pieces, join(root, disks));
+        await storeTree(abortable, join(root, disks));
         const trees: Checkpoint['trees'] = [];
         await still(async () => {
           for (const path of [disks, ...copied])
-            trees.push({ path, entries: await storeTree(pieces, join(root, path), OF_A_PROCESS) });
+            trees.push({ path, entries: await storeTree(abortable, join(root, path), OF_A_PROCESS) });
         });
         for (const path of linked) await link(join(root, path), join(draft, path));
-        const kept: Checkpoint = { savedAt: Date.now(), trees, linked };
-        await writeFile(join(draft, 'about.json'), JSON.stringify(about));
-        await writeFile(join(draft, 'state.json'), JSON.stringify(kept), { mode: 0o600 });
+        await blocks.flush();
+        const checkpoint: Checkpoint = { savedAt: Date.now(), trees, linked };
+        replaceFile(join(draft, 'about.json'), JSON.stringify(about));
+        replaceFile(join(draft, 'state.json'), JSON.stringify(checkpoint), 0o600);
         await rm(join(this.#dir, name), { recursive: true, force: true });
         await rename(draft, join(this.#dir, name));
+        flush(this.#dir);
       } catch (error) {
         await rm(draft, { recursive: true, force: true });
         await this.#shrink(blocks, this.#limit);
@@ -106,24 +115,33 @@ export class CheckpointStore {
     });
   }
 
-  /** Bytes that it takes when it is put back. */
+  /** Bytes that it takes when it's restored. */
   async size(name: string): Promise<number> {
-    const pieces = (await this.#read(name)).trees.flatMap(({ entries }) =>
+    const counts = (this.#read(name)?.trees ?? []).flatMap(({ entries }) =>
       entries.map(entry => (entry.kind === 'file' ? entry.blocks.length : 0)),
     );
-    return pieces.reduce((sum, count) => sum + count * BLOCK, 0);
+    return counts.reduce((sum, count) => sum + count * BLOCK, 0);
   }
 
-  /** Makes each path of the state below `to`, which is a new folder; resolves with the paths. */
+  /** Restores a checkpoint into the new directory `to`, and resolves with its paths. A damaged one is removed. */
   async copyTo(name: string, to: string): Promise<string[]> {
     return this.#locked(async blocks => {
       const folder = join(this.#dir, name);
-      const { trees, linked } = await this.#read(name);
+      const checkpoint = this.#read(name);
+      if (!checkpoint) {
+        await this.#shrink(blocks, this.#limit);
+        throw damaged(folder, 'its state.json is missing or damaged');
+      }
+      const { trees, linked } = checkpoint;
       await utimes(folder, new Date(), new Date());
       const paths = [...trees.map(({ path }) => path), ...linked];
       for (const { path, entries } of trees) {
         await mkdir(join(to, path, '..'), { recursive: true });
-        await putTree(blocks, entries, join(to, path));
+        await putTree(blocks, entries, join(to, path)).catch(async error => {
+          if (!(error instanceof DamagedBlock)) throw error;
+          await this.#removeUsersOf(error.block);
+          throw damaged(folder, error.message);
+        });
       }
       for (const path of linked) await link(join(folder, path), join(to, path));
       return paths;
@@ -137,8 +155,24 @@ export class CheckpointStore {
     });
   }
 
-  async #read(name: string): Promise<Checkpoint> {
-    return JSON.parse(await readFile(join(this.#dir, name, 'state.json'), 'utf8')) as Checkpoint;
+  #read(name: string): Checkpoint | undefined {
+    return readJsonIfIntact(join(this.#dir, name, 'state.json'), checkpointSchema);
+  }
+
+  /** Otherwise, every later run would choose one of these checkpoints and fail in the same way. */
+  async #removeUsersOf(block: string): Promise<void> {
+    for (const name of await this.#all()) {
+      const checkpoint = this.#read(name);
+      if (checkpoint && blocksOf(checkpoint).includes(block))
+        await rm(join(this.#dir, name), { recursive: true, force: true });
+    }
+  }
+
+  /** A save that was killed has left a draft, and blocks that it hasn't flushed. */
+  async #removeDrafts(blocks: Blocks): Promise<void> {
+    const drafts = (await readdir(this.#dir)).filter(name => /^\..*\.draft$/.test(name));
+    if (drafts.length > 0) await this.#shrink(blocks, this.#limit);
+    for (const name of drafts) await rm(join(this.#dir, name), { recursive: true, force: true });
   }
 
   async #locked<T>(work: (blocks: Blocks) => Promise<T>): Promise<T> {
@@ -163,7 +197,7 @@ export class CheckpointStore {
     return bavail * bsize;
   }
 
-  /** Old states make room for a new one. */
+  /** Old checkpoints make room for a new one. */
   async #needRoom(blocks: Blocks): Promise<void> {
     if ((await this.#free()) < RESERVE) await this.#shrink(blocks, this.#limit / 2);
     if ((await this.#free()) >= RESERVE) return;
@@ -172,33 +206,42 @@ export class CheckpointStore {
     });
   }
 
-  /** Removes the oldest states until the others take no more than this, and the pieces that no state has. */
+  /** Removes damaged checkpoints, the oldest ones beyond `limit` bytes, and the blocks that none of the others uses. */
   async #shrink(blocks: Blocks, limit: number): Promise<void> {
     const sizes = await blocks.sizes();
     const wanted = new Set<string>();
     const files = new Set<number>();
     let total = 0;
     for (const name of (await this.#all()).reverse()) {
-      const kept = await this.#read(name);
-      const own = piecesOf(kept).filter(piece => !wanted.has(piece));
-      total += own.reduce((sum, piece) => sum + (sizes.get(piece) ?? 0), 0);
-      for (const path of kept.linked) total += await newIn(join(this.#dir, name, path), files);
+      const checkpoint = this.#read(name);
+      if (!checkpoint) {
+        await rm(join(this.#dir, name), { recursive: true, force: true });
+        continue;
+      }
+      const own = blocksOf(checkpoint).filter(block => !wanted.has(block));
+      total += own.reduce((sum, block) => sum + (sizes.get(block) ?? 0), 0);
+      for (const path of checkpoint.linked) total += await newIn(join(this.#dir, name, path), files);
       if (total > limit && wanted.size > 0) await rm(join(this.#dir, name), { recursive: true, force: true });
-      else for (const piece of own) wanted.add(piece);
+      else for (const block of own) wanted.add(block);
     }
     await blocks.retain(wanted);
   }
 }
 
-const piecesOf = ({ trees }: Checkpoint): string[] => [
+const damaged = (folder: string, why: string): KfsError =>
+  new KfsError('lab-failed', `the checkpoint ${folder} can't be restored and has been removed: ${why}`, {
+    next: "the lab's disks are unchanged: repeat `kfs run`, or see the remaining chapters with `kfs lab back`",
+  });
+
+const blocksOf = ({ trees }: Checkpoint): string[] => [
   ...new Set(
     trees.flatMap(({ entries }) =>
-      entries.flatMap(entry => (entry.kind === 'file' ? entry.blocks.map(([, piece]) => piece) : [])),
+      entries.flatMap(entry => (entry.kind === 'file' ? entry.blocks.map(([, block]) => block) : [])),
     ),
   ),
 ];
 
-/** Bytes of the files below `folder` that aren't among those `seen`, by the number of what their names stand for. */
+/** Bytes of the files below `folder` whose inodes aren't in `seen` yet. */
 async function newIn(folder: string, seen: Set<number>): Promise<number> {
   const files = await Promise.all((await filesAt(folder)).map(file => stat(file)));
   const added = files.filter(({ ino }) => !seen.has(ino));
@@ -206,7 +249,7 @@ async function newIn(folder: string, seen: Set<number>): Promise<number> {
   return added.reduce((sum, { blocks }) => sum + blocks * 512, 0);
 }
 
-/** A second name for each file, or a copy where the two folders are on different file systems. */
+/** A hard link for each file, or a copy where the two folders are on different file systems. */
 async function link(from: string, to: string): Promise<void> {
   const copy = (how: string[]) => run(['cp', '-a', ...how, from, to], { what: `saving ${from}` });
   try {

@@ -1,29 +1,33 @@
-/** A file or a folder as a list: what is in it, where, and in which pieces. */
+/** A file or a folder as a list: what is in it, where, and in which blocks. */
 import type { Stats } from 'node:fs';
 import { chmod, lstat, mkdir, open, readdir, readlink, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Blocks } from './blocks.ts';
+import { z } from 'zod';
+import { BLOCK, type Blocks } from './blocks.ts';
 import { type Extent, extentsOf } from './extents.ts';
 
-export type Entry = { path: string; mode: number } & (
-  | { kind: 'folder' }
-  | { kind: 'link'; target: string }
-  /**
-   * `blocks`: number of the piece and its name; a piece that is not listed is a hole. `changed`: in ms since 1970; steps
-   * ask which of two files is newer. States of before have none.
-   */
-  | { kind: 'file'; size: number; changed?: number; blocks: [number, string][] }
-);
+const anyEntry = z.object({ path: z.string(), mode: z.number() });
+export const entrySchema = z.discriminatedUnion('kind', [
+  anyEntry.extend({ kind: z.literal('folder') }),
+  anyEntry.extend({ kind: z.literal('link'), target: z.string() }),
+  anyEntry.extend({
+    kind: z.literal('file'),
+    size: z.number(),
+    /** The modification time in ms since 1970, because steps ask which of two files is newer. */
+    changed: z.number().optional(),
+    /** Each block's position and name. A block that isn't listed is a hole. */
+    blocks: z.array(z.tuple([z.number(), z.string().regex(/^[0-9a-f]{64}$/)])),
+  }),
+]);
+export type Entry = z.infer<typeof entrySchema>;
 
-/** What a disk changes is scattered: the smaller the pieces, the less is kept twice; the larger, the fewer there are. */
-export const BLOCK = 256 * 1024;
 /** Smaller files are read without asking where their data is. */
 const SMALL = 16 * BLOCK;
-/** Pieces that are read, compressed and written at once. */
+/** Blocks that are read, compressed and written at once. */
 const AT_ONCE = 4;
 const ZEROS = Buffer.alloc(BLOCK);
 
-/** Lists what is at `root`, itself first, and keeps its pieces. Sockets and pipes belong to a process, and are left out. */
+/** Lists what is at `root`, itself first, and stores its blocks. Sockets and pipes belong to a process, and are left out. */
 export async function storeTree(
   blocks: Pick<Blocks, 'put'>,
   root: string,
@@ -54,7 +58,7 @@ async function storeFile(
 ): Promise<[number, string][]> {
   const whole = size <= SMALL || stats.blocks * 512 >= size;
   const extents = whole ? [{ from: 0, to: size }] : await extentsOf(file);
-  const kept: [number, string][] = [];
+  const stored: [number, string][] = [];
   const numbers = blocksOf(extents);
   const handle = await open(file);
   const work = async () => {
@@ -62,18 +66,24 @@ async function storeFile(
     for (let next = numbers.next(); !next.done; next = numbers.next()) {
       const { bytesRead } = await handle.read(buffer, 0, BLOCK, next.value * BLOCK);
       const bytes = buffer.subarray(0, bytesRead);
-      if (!bytes.equals(ZEROS.subarray(0, bytesRead))) kept.push([next.value, await blocks.put(bytes)]);
+      if (!bytes.equals(ZEROS.subarray(0, bytesRead))) stored.push([next.value, await blocks.put(bytes)]);
     }
   };
   try {
-    await Promise.all(Array.from({ length: AT_ONCE }, work));
+    await inParallel(work);
   } finally {
     await handle.close();
   }
-  return kept.sort(([a], [b]) => a - b);
+  return stored.sort(([a], [b]) => a - b);
 }
 
-/** Numbers of the pieces that have data, each once. */
+/** Waits for all workers even if one fails, so that none still writes while the caller cleans up. */
+async function inParallel(work: () => Promise<void>): Promise<void> {
+  for (const result of await Promise.allSettled(Array.from({ length: AT_ONCE }, work)))
+    if (result.status === 'rejected') throw result.reason;
+}
+
+/** Numbers of the blocks that have data, each once. */
 function* blocksOf(extents: Extent[]): Generator<number, undefined> {
   let next = 0;
   for (const { from, to } of extents) {
@@ -94,17 +104,17 @@ export async function putTree(blocks: Blocks, entries: Entry[], root: string): P
 
 async function putFile(
   blocks: Blocks,
-  { size, mode, changed, blocks: pieces }: Extract<Entry, { kind: 'file' }>,
+  { size, mode, changed, blocks: listed }: Extract<Entry, { kind: 'file' }>,
   to: string,
 ): Promise<void> {
   const handle = await open(to, 'wx', mode);
-  const next = pieces.values();
+  const next = listed.values();
   const work = async () => {
     for (const [number, name] of next) await handle.write(await blocks.get(name), 0, null, number * BLOCK);
   };
   try {
     await handle.truncate(size);
-    await Promise.all(Array.from({ length: AT_ONCE }, work));
+    await inParallel(work);
     await handle.chmod(mode);
     if (changed !== undefined) await handle.utimes(changed / 1000, changed / 1000);
   } finally {

@@ -1,3 +1,8 @@
+/**
+ * Each machine stays on one of the host's processors (processor.ts), but which machines have work changes. Where one
+ * processor has more to do than it can while another has time, a machine moves.
+ */
+
 import { readFileSync } from 'node:fs';
 import { execa } from 'execa';
 import { numbersIn, textOf } from './proc.ts';

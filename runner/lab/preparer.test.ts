@@ -11,8 +11,8 @@ const STAGES = [
   { phase: 'image', what: 'the image', expected: 70 },
 ];
 
-/** A keeping whose tries do what they are told, and all that it tells. */
-function keeping(...tries: ((attempt: LabTry) => Promise<LabOutcome>)[]) {
+/** A preparer whose tries do what they are told, and all that it tells. */
+function preparer(...tries: ((attempt: LabTry) => Promise<LabOutcome>)[]) {
   const told: (LabPreparation | null)[] = [];
   const heard = new EventTarget();
   const lab = new LabPreparer({ stages: STAGES, run: attempt => tries.shift()!(attempt) }, state => {
@@ -26,7 +26,7 @@ const never = (signal: AbortSignal) =>
   new Promise<never>((_done, fail) => signal.addEventListener('abort', () => fail(signal.reason)));
 
 test('the stages are told with the percentage of the whole, then that it is ready', async () => {
-  const { lab, told, hears } = keeping(async ({ begin, report }) => {
+  const { lab, told, hears } = preparer(async ({ begin, report }) => {
     begin('kernel');
     report({ phase: 'wait', done: 1, total: 1, text: 'lends its text only' });
     report({ phase: 'wait', done: 1, total: 1, text: 'too soon after' });
@@ -50,7 +50,7 @@ test('the stages are told with the percentage of the whole, then that it is read
 });
 
 test('a failure is told with its next action, and a retry begins from the start', async () => {
-  const { lab, told, hears } = keeping(
+  const { lab, told, hears } = preparer(
     async () => {
       throw new KfsError('disk-full', 'no room', { next: 'make room' });
     },
@@ -72,7 +72,7 @@ test('a failure is told with its next action, and a retry begins from the start'
 
 test('one try at a time; a stop ends it, and nothing more is told', async () => {
   let tries = 0;
-  const { lab, told, hears } = keeping(async ({ begin, signal }) => {
+  const { lab, told, hears } = preparer(async ({ begin, signal }) => {
     tries++;
     begin('kernel');
     return never(signal);
@@ -90,7 +90,7 @@ test('one try at a time; a stop ends it, and nothing more is told', async () => 
 
 test('after a stop no further stage begins', async () => {
   let reached = false;
-  const { lab } = keeping(async ({ begin, signal }) => {
+  const { lab } = preparer(async ({ begin, signal }) => {
     await once(signal, 'abort');
     begin('image');
     reached = true;

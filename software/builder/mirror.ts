@@ -1,3 +1,5 @@
+/** Where this host gets Debian from: its own apt says it, so no host name is written in this project. */
+
 import { execa } from 'execa';
 import { KfsError } from '../../base/errors.ts';
 import { ensurePackages } from '../../base/host-packages.ts';

@@ -25,9 +25,9 @@ test('a run begins at no state that is patched or whose certificates are due, ho
     ({ chapter }) => chapter === 'one-machine/etcd',
   )!;
   const states = new CheckpointStore(join(folder, 'states'));
-  const keep = (name: string, renewBy: Date, patched = false) => {
+  const save = (name: string, renewBy: Date, patched = false) => {
     const about = { ...end, root: paths.root, proven: true, patched, renewBy: renewBy.toISOString() };
-    return states.keep(name, about, {
+    return states.save(name, about, {
       root: paths.root,
       copied: [],
       linked: [],
@@ -37,10 +37,10 @@ test('a run begins at no state that is patched or whose certificates are due, ho
   };
   const found = async () =>
     (await new ChapterCheckpoints(paths, false, states).find(manifest, plan, { what: [] }))?.state;
-  await keep('old', new Date(Date.now() - 1000));
+  await save('old', new Date(Date.now() - 1000));
   assert.equal(await found(), undefined);
-  await keep('patched', new Date(Date.now() + 60_000), true);
+  await save('patched', new Date(Date.now() + 60_000), true);
   assert.equal(await found(), undefined);
-  await keep('new', new Date(Date.now() + 60_000));
+  await save('new', new Date(Date.now() + 60_000));
   assert.equal(await found(), 'new');
 });

@@ -1,6 +1,6 @@
 /**
- * The lab as it was at the ends of chapters. A run of the book keeps it there, and begins, with machines whose disks
- * are empty, at the last end that nothing has changed for.
+ * Checkpoints of the lab at the ends of chapters. A run of the book saves them. A run on empty disks begins at the
+ * last checkpoint whose inputs haven't changed.
  */
 import { hash } from 'node:crypto';
 import { dirname, relative } from 'node:path';
@@ -29,7 +29,7 @@ import { digestOfProgram } from './program.ts';
 
 /** A machine that lost its power, with all that runs on it. */
 const START_LIMIT_MS = 10 * 60_000;
-/** Who asks faster than that is held off by sshd (PerSourcePenalties). */
+/** sshd penalizes a client that reconnects faster (PerSourcePenalties). */
 const ASK_AGAIN_MS = 6000;
 const FLUSH_LIMIT_MS = 60_000;
 
@@ -37,9 +37,9 @@ export interface CheckpointAbout extends About {
   key: string;
   chapter: string;
   title: string;
-  /** The state folder that it is of. */
+  /** The state directory from which it was saved. */
   root: string;
-  /** `$KFS_BOOK` of then. Older versions didn't note it. */
+  /** `$KFS_BOOK` at that time. Older versions didn't note it. */
   book: string;
   /** Every check had failed before its step. */
   proven: boolean;
@@ -49,31 +49,31 @@ export interface CheckpointAbout extends About {
   renewBy: string;
 }
 
-/** `state`: the name by which it is kept. */
+/** `state`: the checkpoint's name in the store. */
 export type SavedEnd = ChapterEnd & { state: string };
 
 export class ChapterCheckpoints {
   readonly #paths: StatePaths;
   readonly #lab: Lab;
-  readonly #states: CheckpointStore;
+  readonly #store: CheckpointStore;
   readonly #proven: boolean;
 
   /** `proven`: takes and makes only what was run with `--prove`. */
-  constructor(paths: StatePaths, proven: boolean, states = new CheckpointStore()) {
+  constructor(paths: StatePaths, proven: boolean, store = new CheckpointStore()) {
     this.#paths = paths;
     this.#lab = new Lab(paths.lab);
-    this.#states = states;
+    this.#store = store;
     this.#proven = proven;
   }
 
   /** The last end of a chapter at which the selected steps can begin. */
   async find(manifest: Manifest, plan: Plan, selection: Selection): Promise<SavedEnd | undefined> {
     const ends = possibleBeginnings(manifest, await this.#ends(manifest, plan), selection);
-    const kept = (await this.#all()).filter(
+    const usable = (await this.#all()).filter(
       ({ about }) => (about.proven || !this.#proven) && !about.patched && !isOld(about, new Date()),
     );
     for (const end of ends) {
-      const state = kept.find(({ about }) => about.key === end.key)?.name;
+      const state = usable.find(({ about }) => about.key === end.key)?.name;
       if (state !== undefined) return { ...end, state };
     }
     return undefined;
@@ -85,7 +85,7 @@ export class ChapterCheckpoints {
     return all.find(({ about }) => about.chapter === chapter && about.root === this.#paths.root)?.name;
   }
 
-  /** Chapters of this state folder whose ends are kept. */
+  /** Chapters of this state folder whose ends have a checkpoint. */
   async chapters(): Promise<string[]> {
     const own = (await this.#all()).filter(({ about }) => about.root === this.#paths.root);
     return [...new Set(own.map(({ about }) => about.chapter))];
@@ -93,10 +93,10 @@ export class ChapterCheckpoints {
 
   /** Nothing else may work with the state folder. */
   async restore(name: string): Promise<void> {
-    const from = (await this.#all()).find(kept => kept.name === name)?.about;
+    const from = (await this.#all()).find(one => one.name === name)?.about;
     const owner = holdState(this.#paths);
     try {
-      await this.#lab.restoreCheckpoint(name, stateWithDisks(this.#paths), this.#states, async folder => {
+      await this.#lab.restoreCheckpoint(name, stateWithDisks(this.#paths), this.#store, async folder => {
         if (from) await this.#relocate(statePaths(folder), from);
       });
     } finally {
@@ -120,8 +120,8 @@ export class ChapterCheckpoints {
     await relocate(paths, { [book]: BOOK_FOLDER, [root]: this.#paths.root });
   }
 
-  /** Keeps the lab if `step` is the last of a chapter, everything up to it is done, and nothing after it was begun. */
-  async keep(
+  /** Saves a checkpoint if `step` is the last of a chapter, everything up to it is done, and nothing after it was begun. */
+  async save(
     runner: Runner,
     step: string,
     signal?: AbortSignal,
@@ -141,10 +141,10 @@ export class ChapterCheckpoints {
     for (const { name } of plan.machines) await runner.machine(name).capture('sync', {}, FLUSH_LIMIT_MS);
     const copied = stateWithDisks(this.#paths).map(path => relative(root, path));
     const name = hash('sha256', `${end.key} ${about.proven ? 'proven' : root}`).slice(0, 32);
-    await this.#lab.keep(name, about, { copied, linked: ['mirror'] }, this.#states, signal);
+    await this.#lab.saveCheckpoint(name, about, { copied, linked: ['mirror'] }, this.#store, signal);
     if (isWhole(runner, step)) return end;
     // On the page, a reader may have begun the next step meanwhile.
-    await this.#states.remove(name);
+    await this.#store.remove(name);
     return undefined;
   }
 
@@ -162,11 +162,11 @@ export class ChapterCheckpoints {
   }
 
   async #all(): Promise<{ name: string; about: CheckpointAbout }[]> {
-    return (await this.#states.list()) as { name: string; about: CheckpointAbout }[];
+    return (await this.#store.list()) as { name: string; about: CheckpointAbout }[];
   }
 }
 
-/** A new run would begin with certificates that end soon, or have ended; who returns to his own state can renew them. */
+/** A new run would begin with certificates that end soon, or have ended; `kfs lab back` still accepts it. */
 const isOld = ({ renewBy }: CheckpointAbout, now: Date): boolean =>
   Boolean(renewBy) && renewBy < now.toISOString();
 

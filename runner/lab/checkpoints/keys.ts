@@ -21,7 +21,7 @@ export interface ChapterEnd {
   key: string;
 }
 
-/** Raise when states that are kept are of no use any more, for a reason that no digest shows. */
+/** Raise when existing checkpoints are of no use any more, for a reason that no digest shows. */
 const FORMAT = '1';
 
 /** Modules, and patterns of files that they read. */

@@ -1,3 +1,5 @@
+/** What `pdfinfo` says about a printed book. */
+
 import { execa } from 'execa';
 import { findProgram } from '../../../base/host-packages.ts';
 

@@ -1,4 +1,4 @@
-/** What a run of the book does with the ends of chapters that are kept, and how it tells of it. */
+/** Restores and saves the lab's checkpoints during a run of the book, and prints what it does. */
 import { duration } from '../../../../base/duration.ts';
 import { KfsError } from '../../../../base/errors.ts';
 import { openRunner } from '../../../cluster/open.ts';
@@ -19,23 +19,23 @@ export interface Begun {
 }
 
 /**
- * With machines whose disks are empty: puts them at the last end of a chapter that was kept and that nothing has changed
- * for, and resolves when all is there again.
+ * If the machines' disks are empty, restores the last checkpoint whose inputs haven't changed, and waits until its
+ * chapter's checks pass.
  */
 export async function restoreIfUnchanged(
-  kept: ChapterCheckpoints,
+  checkpoints: ChapterCheckpoints,
   runner: Runner,
   selection: Selection,
   context: Globals,
 ): Promise<Begun> {
   const plan = runner.plan();
   const end =
-    plan && (await kept.isFor(plan, 'untouched'))
-      ? await kept.find(runner.manifest(), plan, selection)
+    plan && (await checkpoints.isFor(plan, 'untouched'))
+      ? await checkpoints.find(runner.manifest(), plan, selection)
       : undefined;
   if (!plan || !end) return { runner, selection, restored: [] };
   await runner.close();
-  await kept.restore(end.state);
+  await checkpoints.restore(end.state);
   const now = await openRunner(context);
   const { steps, chapters } = now.manifest();
   const done = new Set(steps.slice(0, steps.findIndex(({ id }) => id === end.step) + 1).map(({ id }) => id));
@@ -62,16 +62,16 @@ function tell(chapter: string, title: string, json: boolean): void {
   else process.stdout.write(`${paint('green', '✓')} ${title}  ${paint('dim', `restored: ${reason}`)}\n`);
 }
 
-/** A lab that cannot be kept, for want of room or whatever reason, ends no run. */
+/** The run continues even if the checkpoint can't be saved, such as on a full disk. */
 export async function saveChapterEnd(
-  kept: ChapterCheckpoints,
+  checkpoints: ChapterCheckpoints,
   runner: Runner,
   step: string,
   signal?: AbortSignal,
 ): Promise<void> {
   const begun = performance.now();
   try {
-    const end = await kept.keep(runner, step, signal, ({ title }) =>
+    const end = await checkpoints.save(runner, step, signal, ({ title }) =>
       say(paint('dim', `saving the end of ${title}`)),
     );
     if (!end) return;

@@ -61,7 +61,7 @@ for (const [where, around] of [
     const [first, other] = allowedIn(readFileSync('/proc/self/status', 'utf8')).map(String);
     if (!first || !other) return t.skip('this host has one processor');
     const script = join(import.meta.dirname, '..', 'testing', 'two-on-one.ts');
-    const [program, ...args] = [...around, process.execPath, script, first];
+    const [program, ...args] = [...around, process.execPath, script, first, other];
     const { stdout } = await promisify(execFile)(program!, args);
     assert.deepEqual(JSON.parse(stdout), [
       [first, first],

@@ -78,11 +78,14 @@ export class Balance {
   readonly #keeper: number;
   readonly #processors = allowedIn(readFileSync('/proc/self/status', 'utf8'));
   #ticks = new Map<number, number>();
-  #before = processorsIn(readFileSync('/proc/stat', 'utf8'));
+  readonly #stat: () => string;
+  #before: ReturnType<typeof processorsIn>;
 
-  /** `keeper`: its number in /proc, as everywhere in here. */
-  constructor(keeper: number) {
+  /** `keeper`: its number in /proc, as everywhere in here. `stat` tells how busy the host's processors are. */
+  constructor(keeper: number, stat = () => readFileSync('/proc/stat', 'utf8')) {
     this.#keeper = keeper;
+    this.#stat = stat;
+    this.#before = processorsIn(stat());
   }
 
   /** Compares with the look before. */
@@ -99,7 +102,7 @@ export class Balance {
   }
 
   #loads(): [Load[], Map<number, number>] {
-    const now = processorsIn(readFileSync('/proc/stat', 'utf8'));
+    const now = processorsIn(this.#stat());
     const passed = (processor: number, what: 'all' | 'idle') =>
       now.get(processor)![what] - (this.#before.get(processor)?.[what] ?? 0);
     const own = this.#processors.filter(processor => now.has(processor));

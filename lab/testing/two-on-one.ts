@@ -19,14 +19,16 @@ const childrenOf = (id: string): string[] =>
   readFileSync(`/proc/${id}/task/${id}/children`, 'utf8').trim().split(' ');
 const processorsOf = (id: string): number[] => allowedIn(readFileSync(`/proc/${id}/status`, 'utf8'));
 
-const [first] = process.argv.slice(2);
+const [first, other] = process.argv.slice(2);
 const machines = [start(first!), start(first!)];
 try {
   await sleep(500);
-  const balance = new Balance(Number(own));
+  // On a busy host no processor is idle, so the other one is only reported as idle.
+  let ticks = 0;
+  const stat = () => `cpu${first} ${++ticks} 0 0 0 0\ncpu${other} 0 0 0 ${ticks} 0\n`;
+  const balance = new Balance(Number(own), stat);
   const found = () =>
     childrenOf(own).map(leader => [leader, ...childrenOf(leader)].map(id => processorsOf(id).join()));
-  // Others may keep the other processor busy for a while.
   for (const end = Date.now() + LIMIT_MS; Date.now() < end; await sleep(500)) {
     await balance.look();
     if (new Set(found().map(([leader]) => leader)).size === 2) break;

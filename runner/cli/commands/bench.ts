@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { CHECKOUT } from '../../state.ts';
 import { paint } from '../context.ts';
 import { EXIT } from '../exit.ts';
-import { interruptible } from '../terminal/foreground.ts';
+import { interruptSignal as interruptible } from '../terminal/interruptible.ts';
 
 export function register(program: Command): void {
   program

@@ -1,25 +1,24 @@
-/** `kfs lab …`: tells the lab where the state directory has its folder, its plan and its keys. */
+/** `kfs lab …`: machines made of software. */
+
 import type { Command } from 'commander';
-import { handedOverSince } from '../../journal/handover.ts';
-import { holdState, stateWithDisks } from '../../lab/state.ts';
+import { probe } from '../../../lab/probe.ts';
 import { globals } from '../context.ts';
 import { registerBack } from './lab/back.ts';
-import { registerLab } from './lab/subcommands.ts';
+import { registerLifecycle } from './lab/lifecycle.ts';
+import { registerMachines } from './lab/machines.ts';
+import { printProbe } from './lab/print.ts';
+import { registerSaves } from './lab/saves.ts';
 
 export function register(program: Command): void {
-  const lab = registerLab(program, command => {
-    const { paths, json } = globals(command);
-    return {
-      dir: paths.lab,
-      plan: paths.plan,
-      planIsHandedOver: handedOverSince(paths.journal) !== undefined,
-      json,
-      key: paths.sshKey,
-      knownHosts: paths.knownHosts,
-      sshConfig: paths.sshConfig,
-      mirror: paths.mirror,
-      state: { present: () => stateWithDisks(paths), hold: () => holdState(paths) },
-    };
-  });
+  const lab = program
+    .command('lab')
+    .description('run machines made of software, to follow the book without hardware');
+  registerLifecycle(lab);
+  registerMachines(lab);
+  registerSaves(lab);
+  lab
+    .command('probe')
+    .description("show what this host allows, what it doesn't, and what you can do about it")
+    .action((_options, command: Command) => printProbe(probe(), globals(command).json));
   registerBack(lab);
 }

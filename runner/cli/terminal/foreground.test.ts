@@ -5,10 +5,11 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 
-const MODULE = join(import.meta.dirname, 'foreground.ts');
+const located = (file: string): string => JSON.stringify(join(import.meta.dirname, file));
 
 function started(t: TestContext, script: string): ChildProcess {
-  const text = `import { handTerminal, interruptible } from ${JSON.stringify(MODULE)};\n${script}`;
+  const text = `import { handTerminal } from ${located('foreground.ts')};
+    import { interruptible } from ${located('interruptible.ts')};\n${script}`;
   const child = spawn(process.execPath, ['--input-type=module', '--eval', text], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -22,20 +23,15 @@ const word = async (child: ChildProcess): Promise<string> =>
 test('Ctrl-C stops the work, and says what to do next', async t => {
   const child = started(
     t,
-    `const signal = interruptible();
-    const waiting = setInterval(() => {}, 1000);
-    signal.addEventListener('abort', () => {
-      clearInterval(waiting);
-      console.log(signal.reason.code + ': ' + signal.reason.next);
-    });
-    console.log('works');`,
+    `import { setTimeout as sleep } from 'node:timers/promises';
+    await interruptible(signal => {
+      console.log('works');
+      return sleep(600_000, undefined, { signal });
+    }).catch(error => console.log(error.code + ': ' + error.next));`,
   );
   assert.equal(await word(child), 'works');
   child.kill('SIGINT');
-  assert.equal(
-    await word(child),
-    'interrupted: run the same command again, which continues where it stopped',
-  );
+  assert.equal(await word(child), 'interrupted: run the same command again to finish the work');
 });
 
 test('the exit status of a program that has the terminal is ours', async t => {

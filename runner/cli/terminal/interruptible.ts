@@ -2,17 +2,24 @@
 import { KfsError } from '../../../base/errors.ts';
 import { onInterrupt } from '../../../base/interrupt.ts';
 
-export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+/** Aborted by Ctrl-C, and by whoever asks this process to end. */
+export function interruptSignal(): AbortSignal {
   const interrupt = new AbortController();
-  const end = onInterrupt(() => interrupt.abort());
+  onInterrupt(() => interrupt.abort());
+  return interrupt.signal;
+}
+
+export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const signal = interruptSignal();
   try {
-    return await work(interrupt.signal);
+    return await work(signal);
   } catch (error) {
     // What fails after the signal fails because of it.
-    if (interrupt.signal.aborted)
-      throw new KfsError('interrupted', 'interrupted; nothing was written', { cause: error });
+    if (signal.aborted)
+      throw new KfsError('interrupted', 'you stopped the command', {
+        next: 'run the same command again to finish the work',
+        cause: error,
+      });
     throw error;
-  } finally {
-    end();
   }
 }

@@ -7,6 +7,7 @@ import { openRunner } from '../../../cluster/open.ts';
 import { ChapterCheckpoints, holdsAgain } from '../../../lab/checkpoints/chapters.ts';
 import { globals } from '../../context.ts';
 import { tellDue } from '../../terminal/due.ts';
+import { printResult } from '../../terminal/result.ts';
 
 const HELP = `
 \`kfs run\` saves the lab at the end of each chapter: the machines' disks, your progress,
@@ -23,9 +24,9 @@ export function registerBack(lab: Command): void {
     .addHelpText('after', HELP)
     .action(async (chapter: string | undefined, _flags: object, command: Command) => {
       const context = globals(command);
-      const kept = new ChapterCheckpoints(context.paths, false);
+      const checkpoints = new ChapterCheckpoints(context.paths, false);
       const { chapters } = await compileBook(context.book);
-      const saved = await kept.chapters();
+      const saved = await checkpoints.chapters();
       const known = chapters.filter(({ slug }) => saved.includes(slug));
       if (chapter === undefined) {
         if (context.json) process.stdout.write(`${JSON.stringify(known.map(({ slug }) => slug))}\n`);
@@ -33,7 +34,7 @@ export function registerBack(lab: Command): void {
         return;
       }
       const end = known.find(({ slug }) => slug === chapter || slug.endsWith(`/${chapter}`));
-      const state = end && (await kept.endOf(end.slug));
+      const state = end && (await checkpoints.endOf(end.slug));
       if (!end || !state) {
         const names = known.map(({ slug }) => slug).join(', ');
         throw new KfsError('usage', `no saved state of the lab is from the end of ${chapter}`, {
@@ -42,7 +43,7 @@ export function registerBack(lab: Command): void {
       }
       const begun = performance.now();
       process.stderr.write(`restoring the end of ${end.title}, and starting the machines\n`);
-      await kept.restore(state);
+      await checkpoints.restore(state);
       tellDue(context); // with certificates that have expired, the checks below would wait in vain
       process.stderr.write("waiting until the chapter's checks pass\n");
       const runner = await openRunner(context);
@@ -52,5 +53,6 @@ export function registerBack(lab: Command): void {
         await runner.close();
       }
       process.stderr.write(`back at the end of ${end.title} after ${duration(performance.now() - begun)}\n`);
+      printResult(context, { restored: end.slug });
     });
 }

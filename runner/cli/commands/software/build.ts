@@ -1,4 +1,5 @@
-/** `kfs software build|verify|pin|status|outdated`. Wired by runner/cli/commands/software.ts. */
+/** `kfs software build`, `verify`, `pin`, and `status`. */
+
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -21,36 +22,35 @@ import {
 } from '../../../../software/pinned.ts';
 import type { Sums } from '../../../../software/sums.ts';
 import { assertRight, type Verdict, verifyBuild } from '../../../../software/verify.ts';
-import { interruptible } from '../../terminal/foreground.ts';
-import type { Context, SoftwareContext } from './context.ts';
-import { registerNews } from './news.ts';
+import { type Globals, globals } from '../../context.ts';
+import { interruptible } from '../../terminal/interruptible.ts';
+import { progressLine } from '../../terminal/progress.ts';
+import { printResult } from '../../terminal/result.ts';
 
-export function register(program: Command, context: Context): void {
-  const software = program
-    .command('software')
-    .description("build the cluster's programs from source, and verify them");
+export function registerBuild(software: Command): void {
   software
     .command('build')
     .description("build the components that aren't built yet, and fill the mirror")
     .argument('[component...]', 'only these (default: all components except the optional ones)')
     .option('--no-mirror', "only build, and don't change the mirror")
     .action((names: string[], flags: { mirror: boolean }, command: Command) =>
-      build(names, flags, context(command)),
+      interruptible(signal => build(names, flags, globals(command), signal)),
     );
   software
     .command('verify')
     .description('compare all builds with their own digests and with the pinned ones')
-    .action((_flags: unknown, command: Command) => verify(context(command)));
+    .action((_flags: unknown, command: Command) => verify(globals(command)));
   software
     .command('pin')
     .description('after an intended change: build, fill the mirror, and write software/SHA256SUMS')
     .argument('[component...]', 'only these (default: all components)')
-    .action((names: string[], _flags: unknown, command: Command) => pinAll(names, context(command)));
+    .action((names: string[], _flags: unknown, command: Command) =>
+      interruptible(signal => pinAll(names, globals(command), signal)),
+    );
   software
     .command('status')
     .description("list all components with their versions and sizes, and whether they're built")
-    .action((_flags: unknown, command: Command) => status(context(command)));
-  registerNews(software, context);
+    .action((_flags: unknown, command: Command) => status(globals(command)));
 }
 
 /** The builder, made once, when the first component asks for it. */
@@ -59,16 +59,21 @@ function lazyBuilder(report: Report, signal: AbortSignal): () => Promise<Builder
   return () => (builder ??= ensureBuilder(report, signal));
 }
 
-async function build(names: string[], flags: { mirror: boolean }, context: SoftwareContext): Promise<void> {
-  const { report, mirror } = context;
-  const signal = interruptible();
+async function build(
+  names: string[],
+  flags: { mirror: boolean },
+  context: Globals,
+  signal: AbortSignal,
+): Promise<void> {
+  const report = progressLine();
   const built = await buildAll(choose(loadComponents(), names), {
     builder: lazyBuilder(report, signal),
     report,
     signal,
   });
-  if (flags.mirror) await assertPinnedImages(await fill(mirror, built, report, signal));
+  if (flags.mirror) await assertPinnedImages(await fill(context.paths.mirror, built, report, signal));
   report({ phase: 'software', done: 1, total: 1, text: `${built.length} components are built` });
+  printResult(context, { built: built.map(({ component }) => component.name) });
 }
 
 function fill(mirror: string, built: Built[], report: Report, signal: AbortSignal): Promise<Filled> {
@@ -76,7 +81,7 @@ function fill(mirror: string, built: Built[], report: Report, signal: AbortSigna
   return fillMirror(mirror, built, { components, images: loadImages(components), report, signal });
 }
 
-async function verify({ json }: SoftwareContext): Promise<void> {
+async function verify({ json }: Globals): Promise<void> {
   const verdicts: Verdict[] = [];
   for (const component of loadComponents()) {
     if (!existsSync(buildFolder(component))) continue;
@@ -93,11 +98,11 @@ async function verify({ json }: SoftwareContext): Promise<void> {
   assertRight(verdicts);
 }
 
-async function pinAll(names: string[], { report, mirror }: SoftwareContext): Promise<void> {
-  const signal = interruptible();
+async function pinAll(names: string[], context: Globals, signal: AbortSignal): Promise<void> {
+  const report = progressLine();
   const builder = lazyBuilder(report, signal);
   const built = await buildAll(choose(loadComponents(), names), { builder, report, signal, unpinned: true });
-  const { sums, images } = await fill(mirror, built, report, signal);
+  const { sums, images } = await fill(context.paths.mirror, built, report, signal);
   const fromSource = built.filter(({ component }) => component.go);
   const made: Sums = Object.assign({}, ...fromSource.map(({ component, sums }) => inMirror(component, sums)));
   const reproducible = new Set(
@@ -108,7 +113,7 @@ async function pinAll(names: string[], { report, mirror }: SoftwareContext): Pro
   for (const { index } of images) if (reproducible.has(dirname(index))) made[index] = sums[index] ?? '';
   const all = loadComponents();
   await pinAsNeeded(made, all);
-  process.stdout.write(`pinned ${Object.keys(made).length} digests in software/SHA256SUMS\n`);
+  printResult(context, { pinned: made }, `pinned ${Object.keys(made).length} digests in software/SHA256SUMS`);
 }
 
 /** Each digest into the file of its kind; what no component of that kind has any more is dropped from it. */
@@ -127,7 +132,7 @@ async function pinAsNeeded(made: Sums, all: Component[]): Promise<void> {
   await pin(only(folders(true)), folders(true), OPTIONAL_FILE);
 }
 
-async function status({ json }: SoftwareContext): Promise<void> {
+async function status({ json }: Globals): Promise<void> {
   const rows = [];
   for (const component of loadComponents()) {
     const folder = buildFolder(component);

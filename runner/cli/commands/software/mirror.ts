@@ -1,28 +1,21 @@
-/** `kfs mirror serve|verify|index|list`. Wired by runner/cli/commands/software.ts. */
+/** `kfs mirror serve|verify|index|list`. */
 import type { Command } from 'commander';
 import { KfsError } from '../../../../base/errors.ts';
 import { onInterrupt } from '../../../../base/interrupt.ts';
-import type { Report } from '../../../../software/builder/cache.ts';
 import { loadComponents } from '../../../../software/component.ts';
 import { loadImages } from '../../../../software/image-list.ts';
 import { indexMirror } from '../../../../software/mirror.ts';
 import { listMirror, verifyMirror } from '../../../../software/mirror-contents.ts';
 import { curesFor } from '../../../../software/mirror-cures.ts';
 import { serveMirror } from '../../../../software/serve.ts';
-import { interruptible } from '../../terminal/foreground.ts';
+import { planOrNull } from '../../../cluster/open.ts';
+import { servedFrom } from '../../../plan/served.ts';
+import { type Globals, globals } from '../../context.ts';
+import { interruptible } from '../../terminal/interruptible.ts';
+import { progressLine } from '../../terminal/progress.ts';
+import { printResult } from '../../terminal/result.ts';
 
-export interface MirrorContext {
-  /** The mirror's folder in the state directory. */
-  mirror: string;
-  json: boolean;
-  report: Report;
-  /** Where the plan says that it is served, if there is a plan. */
-  planned(): { address: string; port: number } | undefined;
-}
-
-type Context = (command: Command) => MirrorContext;
-
-export function registerMirror(program: Command, context: Context): void {
+export function registerMirror(program: Command): void {
   const mirror = program
     .command('mirror')
     .description('manage the mirror, a directory from which the machines fetch software');
@@ -34,25 +27,27 @@ export function registerMirror(program: Command, context: Context): void {
       "address to listen on (default: the workstation's in the plan, or 127.0.0.1)",
     )
     .option('--port <port>', 'port to listen on (default: the port in the plan, or 8080)')
-    .action((flags: ServeFlags, command: Command) => serve(flags, context(command)));
+    .action((flags: ServeFlags, command: Command) => serve(flags, globals(command)));
   mirror
     .command('verify')
     .description('compare all files with SHA256SUMS')
-    .action((_flags: unknown, command: Command) => verify(context(command)));
+    .action((_flags: unknown, command: Command) => verify(globals(command)));
   mirror
     .command('index')
     .description('create the container images and SHA256SUMS for the files in the mirror')
     .action(async (_flags: unknown, command: Command) => {
       const components = loadComponents();
-      const { mirror, report } = context(command);
-      await indexMirror(mirror, {
-        ...{ components, images: loadImages(components), report, signal: interruptible() },
-      });
+      const context = globals(command);
+      const options = { components, images: loadImages(components), report: progressLine() };
+      const { sums } = await interruptible(signal =>
+        indexMirror(context.paths.mirror, { ...options, signal }),
+      );
+      printResult(context, { files: Object.keys(sums).length });
     });
   mirror
     .command('list')
     .description('list the contents with their sizes')
-    .action((_flags: unknown, command: Command) => list(context(command)));
+    .action((_flags: unknown, command: Command) => list(globals(command)));
 }
 
 interface ServeFlags {
@@ -60,21 +55,27 @@ interface ServeFlags {
   port?: string;
 }
 
-async function serve(flags: ServeFlags, { mirror, planned }: MirrorContext): Promise<void> {
-  const port = Number(flags.port ?? planned()?.port ?? 8080);
-  if (!Number.isInteger(port) || port < 0 || port > 65535) {
+async function serve(flags: ServeFlags, context: Globals): Promise<void> {
+  const plan = flags.port === undefined || flags.address === undefined ? planOrNull(context) : null;
+  const port = Number(flags.port ?? plan?.mirror.port ?? 8080);
+  if (flags.port?.trim() === '' || !Number.isInteger(port) || port < 0 || port > 65535) {
     throw new KfsError('usage', `${flags.port} isn't a valid port`, {
       next: 'use a number up to 65535, or 0 for any free port',
     });
   }
-  const server = await serveMirror(mirror, flags.address ?? planned()?.address ?? '127.0.0.1', port);
-  process.stdout.write(`the mirror is at ${server.url}\n`);
-  await new Promise(done => onInterrupt(done));
+  // Node would take an empty address to mean all addresses.
+  if (flags.address === '')
+    throw new KfsError('usage', '--address is empty', { next: 'name an address of this computer' });
+  const address = flags.address ?? (plan ? servedFrom(plan) : '127.0.0.1');
+  const server = await serveMirror(context.paths.mirror, address, port);
+  const interrupted = new Promise(done => onInterrupt(done));
+  printResult(context, { url: server.url }, `the mirror is at ${server.url}`);
+  await interrupted;
   await server.close();
 }
 
-async function verify({ mirror, json }: MirrorContext): Promise<void> {
-  const wrong = await verifyMirror(mirror);
+async function verify({ paths, json }: Globals): Promise<void> {
+  const wrong = await verifyMirror(paths.mirror);
   const lines = wrong.map(({ file, why }) => `${file} ${why}`);
   if (json) process.stdout.write(`${JSON.stringify({ wrong: lines })}\n`);
   else for (const line of lines) process.stdout.write(`${line}\n`);
@@ -92,8 +93,8 @@ async function verify({ mirror, json }: MirrorContext): Promise<void> {
   if (!json) process.stdout.write('all files in the mirror match their digests\n');
 }
 
-async function list({ mirror, json }: MirrorContext): Promise<void> {
-  const rows = await listMirror(mirror);
+async function list({ paths, json }: Globals): Promise<void> {
+  const rows = await listMirror(paths.mirror);
   if (json) return void process.stdout.write(`${JSON.stringify(rows, null, 2)}\n`);
   for (const { path, files, bytes } of rows)
     process.stdout.write(`${path.padEnd(44)} ${mebibytes(bytes).padStart(10)}  ${files.join(' ')}\n`);

@@ -234,6 +234,16 @@ test('a handover by an earlier version, which has no receipt, comes back', async
   assert.deepEqual(readdirSync(there.root), []);
 });
 
+test('a journal that an earlier version damaged on its way to the cluster comes back whole', async t => {
+  const { here, there } = workstationAndCluster(t);
+  record(here, here.pki);
+  cpSync(here.root, there.root, { recursive: true });
+  writeFileSync(there.journal, readFileSync(here.journal, 'latin1').replaceAll(here.root, SHARED), 'latin1');
+  put(here, 'journal/away', `${new Date().toISOString()}\n`);
+  await back(here);
+  assertProgress(here, [here.pki]);
+});
+
 test('a command that hangs is ended', async t => {
   const { here, ssh } = workstationAndCluster(t);
   ssh({ before: 'exec sleep 600' });

@@ -37,11 +37,13 @@ import {
   stateChecksums,
   writeReceipt,
 } from './state-files.ts';
-import { assertSound } from './verify.ts';
+import { assertSound, repairRewrittenJournal } from './verify.ts';
 
 type Tell = (line: string) => void;
 
 export async function handOver(paths: StatePaths, tell: Tell, bundlesFor = bundles): Promise<void> {
+  // Before the lock, which would create a mistyped state directory.
+  loadPlan(paths.plan);
   await asOnlyWriter(paths, async () => {
     assertHere(paths.journal);
     const cluster = await ClusterCopy.connect(paths);
@@ -108,6 +110,7 @@ async function receiveState(paths: StatePaths, since: string, tell: Tell): Promi
   const { ownKeys, ownPlan } = await withDraft(paths, async draft => {
     await cluster.withdraw(draft);
     await relocate([draft], { [SHARED]: paths.root });
+    if (!receipt.checksums) repairRewrittenJournal(draft, paths);
     assertSound(draft, paths);
     return merge(draft, paths, receipt, archive);
   });

@@ -21,6 +21,7 @@ import { lockJournal } from '../../journal/owner.ts';
 import { journalError } from '../../journal/sqlite-error.ts';
 import { adviceOnBackup } from '../../pki/unsaved.ts';
 import { loadPlan } from '../../plan/load.ts';
+import { withPlanLock } from '../../plan/lock.ts';
 import { renderState } from '../../plan/render.ts';
 import { relocate } from '../../state/relocate.ts';
 import { BOOK_FOLDER, type StatePaths } from '../../state.ts';
@@ -74,11 +75,13 @@ async function sendState(cluster: ClusterCopy, paths: StatePaths): Promise<void>
     await copyState(paths, draft);
     await cluster.store(draft);
   });
-  if (!isDeepStrictEqual(checksums, stateChecksums(paths)))
-    throw new KfsError('state-busy', 'the plan, a key, or an arming has changed while it was being sent', {
-      next: 'run kfs install away again',
-    });
-  markHandedOver(paths.journal, since);
+  withPlanLock(paths.plan, () => {
+    if (!isDeepStrictEqual(checksums, stateChecksums(paths)))
+      throw new KfsError('state-busy', 'the plan, a key, or an arming has changed while it was being sent', {
+        next: 'run kfs install away again',
+      });
+    markHandedOver(paths.journal, since);
+  });
 }
 
 export async function takeBack(paths: StatePaths, tell: Tell): Promise<void> {
@@ -112,7 +115,7 @@ async function receiveState(paths: StatePaths, since: string, tell: Tell): Promi
     await relocate([draft], { [SHARED]: paths.root });
     if (!receipt.checksums) repairRewrittenJournal(draft, paths);
     assertSound(draft, paths);
-    return merge(draft, paths, receipt, archive);
+    return withPlanLock(paths.plan, () => merge(draft, paths, receipt, archive));
   });
   renderState(loadPlan(paths.plan), paths, { checkout: BOOK_FOLDER });
   endHandover(paths, since);

@@ -129,6 +129,39 @@ test('what operates a cluster prints nothing', () => {
   assert.deepEqual(containing(files, /\bconsole\.\w+\(|process\.std(out|err)/), []);
 });
 
+const productExcept = (...allowed: string[]): string[] =>
+  sources().filter(file => !isTest(file) && !allowed.includes(file));
+
+test("programs are started with execa, except by the supervisor's transport", () => {
+  const transport = ['channel', 'connection', 'local'].map(name => `runner/machine/${name}.ts`);
+  assert.deepEqual(containing(productExcept(...transport), /['"](node:)?child_process['"]/), []);
+});
+
+test('files are replaced with base/replace-file.ts', { todo: true }, () => {
+  const files = productExcept(
+    'base/replace-file.ts',
+    'lab/checkpoints/blocks.ts', // flushes thousands of blocks together, after the machines have resumed
+    'lab/keeper/keeper.ts', // renames a socket
+    'runner/cluster/handover/cluster-copy.ts', // gives the plan another name
+    'runner/machine/local.ts', // renames a directory
+    'software/os-image/stick.ts', // renames an image that another program has written
+  );
+  assert.deepEqual(containing(files, /from 'write-file-atomic'/), []);
+  assert.deepEqual(containing(containing(files, /\bwrite(File|FileSync|Sync)\(/), /\brename(Sync)?\(/), []);
+});
+
+test('JSON files are read with base/json-file.ts and a schema', { todo: true }, () => {
+  const files = productExcept(
+    'base/json-file.ts',
+    'lab/launch.ts', // parses a line of the keeper's output
+    'runner/cluster/handover/verify.ts', // checks only the syntax, and uses no value
+    'software/faults.ts', // parses the output of Go's tools
+  );
+  // A file with one value on each line passes the lines to its schema itself.
+  const unchecked = /(?<!\.(safeP|p)arse\()JSON\.parse\(/;
+  assert.deepEqual(containing(containing(files, /\breadFile(Sync)?\(/), unchecked), []);
+});
+
 test('no file imports itself by way of others', () => {
   const files = new Set(sources());
   const clear = new Set<string>();

@@ -9,10 +9,10 @@ import { execa } from 'execa';
 import { madeOf } from '../checkpoints/running.ts';
 import { Lab, type LabStatus } from '../lab.ts';
 import { ensurePrograms } from '../packages.ts';
+import { requireHost } from '../probe.ts';
 import { proposePlan, readPlan } from '../spec.ts';
 import { insideLabArgv } from '../ssh.ts';
 import { PORT, PUBLIC, standInForOutside } from '../testing/outside.ts';
-import { noLab } from '../testing/support.ts';
 
 const NOT_PUBLIC = [
   ...['10.244.1.5', '10.96.0.1', '10.0.2.3', '172.31.0.1', '192.168.1.1', '169.254.7.7', '100.127.0.1'],
@@ -32,9 +32,8 @@ async function until(what: string, holds: () => Promise<boolean>): Promise<void>
 }
 
 if (process.argv[2] !== 'isolated') {
-  test('only packets for public addresses leave a lab, and none leave a closed one', {
-    skip: noLab,
-  }, async () => {
+  test('only packets for public addresses leave a lab, and none leave a closed one', async () => {
+    await requireHost();
     await ensurePrograms(() => {});
     const namespaces = ['--map-root-user', '--net', '--pid', '--mount-proc', '--fork', '--kill-child'];
     // The shell is the first process there, and collects the ones that end.

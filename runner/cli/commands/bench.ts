@@ -1,6 +1,7 @@
 /** `kfs bench`, which is `npm run bench`: each benchmark prints ratios against a peer run in the same minute. */
 import { globSync } from 'node:fs';
 import type { Command } from 'commander';
+import { KfsError } from '../../../base/errors.ts';
 import { CHECKOUT } from '../../state.ts';
 import { paint } from '../context.ts';
 import { EXIT } from '../exit.ts';
@@ -29,5 +30,10 @@ function benchmarks(names: string[]): string[] {
     cwd: CHECKOUT,
   }).sort();
   const benches = files.filter(file => file !== 'runner/cli/commands/bench.ts');
+  const unknown = names.find(name => !benches.some(file => file.includes(name)));
+  if (unknown !== undefined)
+    throw new KfsError('usage', `there is no benchmark ${unknown}`, {
+      next: `name one of these: ${benches.join(', ')}`,
+    });
   return names.length === 0 ? benches : benches.filter(file => names.some(name => file.includes(name)));
 }

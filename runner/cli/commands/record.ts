@@ -13,6 +13,7 @@ import {
 import { describeHost, type RunRecord, recordOfJournal, recordSchema } from '../../publish/record-file.ts';
 import { type Globals, globals } from '../context.ts';
 import { reportFile } from '../terminal/report-file.ts';
+import { printResult } from '../terminal/result.ts';
 
 const HELP = `
 A record contains each step's digest, duration, and output, and describes the
@@ -49,12 +50,12 @@ export function register(program: Command): void {
     .argument('<file>', 'a record from `kfs run --record` or `kfs record write`')
     .addHelpText('after', HELP)
     .action(async (file: string, _flags: unknown, command: Command) => {
-      await accept(file, globals(command).book);
+      await accept(file, globals(command));
     });
   record
     .command('unit')
     .description('measure how long a build of etcd takes here, the unit of the page "Times and sizes"')
-    .action(async (_flags: unknown, command: Command) => measureUnit(globals(command).book));
+    .action(async (_flags: unknown, command: Command) => measureUnit(globals(command)));
 }
 
 async function write(file: string, context: Globals): Promise<void> {
@@ -70,31 +71,38 @@ async function write(file: string, context: Globals): Promise<void> {
   try {
     const record = recordOfJournal(runner, events);
     save(`${JSON.stringify(record, null, 1)}\n`);
-    process.stdout.write(`${Object.keys(record.steps).length} steps written to ${file}\n`);
+    const steps = Object.keys(record.steps).length;
+    printResult(context, { file, steps }, `${steps} steps written to ${file}`);
   } finally {
     await runner.close();
   }
 }
 
-async function accept(file: string, book: string): Promise<void> {
+async function accept(file: string, { book, json }: Globals): Promise<void> {
   const target = bookRecordFile(book);
   const { compileBook } = await import('../../book/compile.ts');
   const manifest = await compileBook(book);
   const fresh = readRecord(file);
   writeBookRecord(book, mergeRecords(manifest, readBookRecord(book), fresh));
   const taken = manifest.steps.filter(step => isRecorded(step, fresh)).length;
-  process.stdout.write(`${taken} of ${manifest.steps.length} steps recorded in ${target}\n`);
-  if (fresh.figures) process.stdout.write(`new figures: ${Object.keys(fresh.figures).join(', ')}\n`);
+  const figures = Object.keys(fresh.figures ?? {});
+  const lines = [`${taken} of ${manifest.steps.length} steps recorded in ${target}`];
+  if (fresh.figures) lines.push(`new figures: ${figures.join(', ')}`);
+  printResult({ json }, { file: target, steps: taken, figures }, lines.join('\n'));
 }
 
 /** From the compiler's cache of nothing, so that it is the same work each time; the modules are there already. */
-async function measureUnit(book: string): Promise<void> {
+async function measureUnit({ book, json }: Globals): Promise<void> {
   const target = bookRecordFile(book);
   const older = readRecord(target);
   const { etcdBuildTime } = await import('../../../software/etcd-time.ts');
   const ms = await etcdBuildTime();
   writeBookRecord(book, { ...older, unit: { ms, host: describeHost() } });
-  process.stdout.write(`one etcd build took ${(ms / 1000).toFixed(1)} s (written to ${target})\n`);
+  printResult(
+    { json },
+    { file: target, ms },
+    `one etcd build took ${(ms / 1000).toFixed(1)} s (written to ${target})`,
+  );
 }
 
 function readRecord(file: string): RunRecord {

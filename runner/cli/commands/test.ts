@@ -1,6 +1,8 @@
 /** `kfs test`, which is `npm test`. The tests are loaded only when it's called, so the program starts without them. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { globals } from '../context.ts';
 import { EXIT } from '../exit.ts';
+import { printResult } from '../terminal/result.ts';
 
 const HELP = `
 Scopes:
@@ -26,9 +28,16 @@ export function register(program: Command): void {
     .option('--keep', 'leave the lab of a suite that runs the book, to look at its machines')
     .option('--list', 'list the suites, with the commit at which each long one last passed')
     .addHelpText('after', HELP)
-    .action(async (names: string[], flags) => {
+    .action(async (names: string[], flags, command: Command) => {
       const { listSuites, runTests } = await import('../../../e2e/harness/main.ts');
-      if (flags.list) return void process.stdout.write(listSuites());
+      if (flags.list) {
+        const { SUITES } = await import('../../../e2e/harness/suites.ts');
+        return printResult(
+          globals(command),
+          { suites: SUITES.map(({ name, scope }) => ({ name, scope })) },
+          listSuites().trimEnd(),
+        );
+      }
       const interrupt = new AbortController();
       process.once('SIGINT', () => interrupt.abort()).once('SIGTERM', () => interrupt.abort());
       const passed = await runTests(names, flags, interrupt.signal);

@@ -3,17 +3,15 @@
  * new machines. Both run here, the first with the settings in the book.
  */
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { promisify } from 'node:util';
+import { execa } from 'execa';
 import { ensurePackages } from '../../base/host-packages.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { DNSMASQ } from '../../runner/install/pxe/dnsmasq.ts';
 import { dhcpConfig } from '../../runner/install/pxe/proxy.ts';
-import { noWire, onWire } from '../../runner/install/pxe/testing/wire.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 
 const API = '10.77.0.10';
@@ -30,9 +28,7 @@ const PLAN = {
   KFS_ROUTER: '10.77.0.1',
 };
 
-test('every device can renew its address at the address that moves, and an armed PC still starts', {
-  skip: noWire,
-}, async t => {
+test('every device can renew its address at the address that moves, and an armed PC still starts', async t => {
   await ensurePackages([DNSMASQ, { package: 'nftables', why: "loads the book's rules", probe: 'nft' }]);
   const cwd = mkdtempSync(join(tmpdir(), 'kfs-renewals-'));
   t.after(() => rmSync(cwd, { recursive: true }));
@@ -56,9 +52,11 @@ test('every device can renew its address at the address that moves, and an armed
     there "$0" "$1/renew.ts" ${API} ${DEVICES.join(' ')}
     there "$0" "$1/firmware.ts" 20000 ${ARMED}/7`;
   const clients = join(CHECKOUT, 'runner/install/pxe/testing');
-  const { stdout } = await promisify(execFile)(...onWire('bash', '-euc', script, process.execPath, clients), {
+  const variables = Object.entries(PLAN).map(([name, value]) => `${name}=${value}`);
+  // In a user namespace, Linux may refuse a rule that rewrites packets, so this test needs the real root.
+  const onWire = ['-n', 'env', ...variables, 'unshare', '--net', 'sh', join(clients, 'wire.sh')];
+  const { stdout } = await execa('sudo', [...onWire, 'bash', '-euc', script, process.execPath, clients], {
     cwd,
-    env: { ...process.env, ...PLAN, PATH: `${process.env.PATH}:/usr/sbin` },
   });
   assert.deepEqual(stdout.trimEnd().split('\n'), [
     ...DEVICES.map(device => `${device} from ${API}`),

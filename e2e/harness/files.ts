@@ -7,7 +7,12 @@ import { testFiles } from './unit.ts';
 const NAMED = {
   builder: ['software/builder/builder.test.ts', 'software/os-image/stick.test.ts'],
   images: ['software/image.test.ts'],
-  host: ['runner/pki/go.test.ts', 'runner/machine/sudo.test.ts', 'base/host-packages.test.ts'],
+  host: [
+    'runner/pki/go.test.ts',
+    'runner/machine/sudo.test.ts',
+    'base/host-packages.test.ts',
+    'e2e/book/renewals.test.ts',
+  ],
   site: [
     'components/site/static-site.test.ts',
     'runner/publish/pdf/print.test.ts',

@@ -247,7 +247,7 @@ test('a read-only state directory is refused for writing and can still be read',
     const journal = openJournal(paths);
     journal.append(event(1));
     journal.close();
-    execFileSync('mount', ['-o', 'remount,ro', process.argv[2]]);
+    execFileSync('mount', ['-o', 'remount,bind,ro', process.argv[2]]);
     try { openJournal(paths); } catch (error) { console.log(error.code, /writable/.test(error.next)); }
     console.log([...readJournal(paths).events()].length);
     `,

@@ -1,4 +1,5 @@
 /** A real `kfs start` for a test: the small book in a folder of its own, with or without machines behind sshd. */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import {
@@ -15,6 +16,7 @@ import {
 import { tmpdir, userInfo } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
+import { execa } from 'execa';
 import { cannotRunSshd, TestSshd } from '../../runner/machine/testing/sshd.ts';
 
 const CHECKOUT = resolve(import.meta.dirname, '..', '..');
@@ -86,6 +88,16 @@ export class BookRunner {
     await this.down();
     await Promise.all([...this.#sshds.values()].map(sshd => sshd.stop()));
     rmSync(this.#dir, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  /** Starts another command for the same book and state directory. */
+  kfs(...words: string[]) {
+    return execa(NODE, [KFS, '--book', this.book, '--state', this.state, ...words], {
+      reject: false,
+      all: true,
+      stdin: 'ignore',
+      env: { FORCE_COLOR: '0' },
+    });
   }
 
   get origin(): string {

@@ -1,5 +1,8 @@
 import type { InstallMachine } from '../../install/arming.ts';
 import { readJournal } from '../../journal/read-journal.ts';
+import { loadPlan } from '../../plan/load.ts';
+import { environmentOf } from '../../run/environment.ts';
+import { differing } from '../../run/fold.ts';
 import { History } from '../../run/history.ts';
 import { inRounds, type Obstacle, obstacleIn } from '../../run/rounds.ts';
 import type { Runner } from '../../run/runner.ts';
@@ -41,10 +44,10 @@ export async function makeConfigs(
   return obstacle || others.length === 0 ? obstacle : obstacleIn(await run(others, [config], 'force'));
 }
 
-/** Whether the book last made this name's config for another network card, system disk, or address. */
+/** Whether the book last made this name's config with other values, such as another network card or domain. */
 export async function isConfigOutdated(
   { book, paths }: Workspace,
-  { name, mac, disk, address }: InstallMachine,
+  { name }: InstallMachine,
 ): Promise<boolean> {
   const { compileBook } = await import('../../book/compile.ts');
   const { config = '' } = (await compileBook(book)).hooks;
@@ -52,8 +55,8 @@ export async function isConfigOutdated(
   try {
     const entries = new History(journal.events()).entries(config, name);
     const then = entries.findLast(({ run }) => run?.finished?.outcome === 'done')?.run?.started.inputs ?? {};
-    const now = { KFS_MAC: mac, KFS_DISK: disk, KFS_ADDRESS: address };
-    return Object.entries(now).some(([variable, value]) => (then[variable] ?? value) !== value);
+    const now = environmentOf(loadPlan(paths.plan), paths, { on: 'workstation' }, name);
+    return differing(now, then).length > 0;
   } finally {
     journal.close();
   }

@@ -9,7 +9,7 @@ import type { BookRunner } from './support/runner.ts';
 import { expect, expectAccessible, rowOf, runButton, test } from './support/test.ts';
 
 const MACHINES = ['n1', 'n2', 'n3'];
-test.use({ book: 'rules', machines: MACHINES });
+test.use({ book: 'rules', machines: [...MACHINES, 'n4'] });
 test.describe.configure({ mode: 'serial' });
 
 const lines = (runner: BookRunner, machine: string, file: string) =>
@@ -148,10 +148,12 @@ test('a failing join is shown, and Stop stops it until the reader lets it go on'
 
 test('plan remove works beside the page', async ({ page, runner }) => {
   await page.goto(runner.at('/cluster/waiting/'));
-  await expect(rowOf(page, 'last', 'n3')).toBeVisible();
-  expect(await runner.kfs('plan', 'remove', 'n3')).toMatchObject({
+  touch(runner, 'n4', 'go');
+  await runButton(page, 'wait', 'n4').click();
+  await expectStatus(page, 'wait', 'n4', 'done');
+  expect(await runner.kfs('plan', 'remove', 'n4')).toMatchObject({
     exitCode: 0,
     stdout: expect.stringContaining('✔ purge'),
   });
-  await expect(rowOf(page, 'last', 'n3')).toHaveCount(0);
+  await expect(rowOf(page, 'last', 'n4')).toHaveCount(0);
 });

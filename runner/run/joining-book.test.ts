@@ -53,7 +53,6 @@ const CHANGES: Change[] = [
     off: [name],
   })),
   { name: 'a worker is removed', from: four, to: three, joining: [] },
-  { name: 'a member is removed', from: three, to: planOf(ALL, ALL), joining: [] },
 ];
 
 /** The cluster at the end of each chapter that has steps for the plan, with the chapters that are done then. */

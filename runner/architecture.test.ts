@@ -137,12 +137,14 @@ test("programs are started with execa, except by the supervisor's transport", ()
   assert.deepEqual(containing(productExcept(...transport), /['"](node:)?child_process['"]/), []);
 });
 
-test('files are replaced with base/replace-file.ts', { todo: true }, () => {
+test('files are replaced with base/replace-file.ts', () => {
   const files = productExcept(
     'base/replace-file.ts',
     'lab/checkpoints/blocks.ts', // flushes thousands of blocks together, after the machines have resumed
     'lab/keeper/keeper.ts', // renames a socket
     'runner/cluster/handover/cluster-copy.ts', // gives the plan another name
+    'runner/install/boot-files.ts', // copies a set of files, and renames them when all are complete
+    'runner/pki/files.ts', // links a new key instead of replacing one, and finds the drafts of a killed process
     'runner/machine/local.ts', // renames a directory
     'software/os-image/stick.ts', // renames an image that another program has written
   );
@@ -150,7 +152,7 @@ test('files are replaced with base/replace-file.ts', { todo: true }, () => {
   assert.deepEqual(containing(containing(files, /\bwrite(File|FileSync|Sync)\(/), /\brename(Sync)?\(/), []);
 });
 
-test('JSON files are read with base/json-file.ts and a schema', { todo: true }, () => {
+test('JSON files are read with base/json-file.ts and a schema', () => {
   const files = productExcept(
     'base/json-file.ts',
     'lab/launch.ts', // parses a line of the keeper's output

@@ -1,4 +1,5 @@
 /** Takes machines that are gone for good out of the plan and out of the cluster. After any interruption, it goes on. */
+
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -6,8 +7,9 @@ import { KfsError } from '../../base/errors.ts';
 import { readJson } from '../../base/json-file.ts';
 import { replaceFile } from '../../base/replace-file.ts';
 import { assertHere } from '../journal/handover.ts';
-import { editPlan, planDigest, savePlan } from '../plan/edit.ts';
-import { loadPlan, PlanError, readPlanText } from '../plan/load.ts';
+import { planDigest, savePlan } from '../plan/edit.ts';
+import { editMachines } from '../plan/edit-machines.ts';
+import { loadPlan, readPlanText } from '../plan/load.ts';
 import { type Plan, subjectsOf } from '../plan/plan.ts';
 import { renderState } from '../plan/render.ts';
 import { inRounds, type Obstacle, obstacleIn, type Round } from '../run/rounds.ts';
@@ -113,9 +115,7 @@ function textWithout(seen: string, file: string, before: Plan, names: string[]):
       next: 'replace it under the same name: write the new MAC address into the plan, and install the machine',
     });
   const edits = names.map(removeMachine => ({ removeMachine }));
-  const edited = editPlan(seen, edits, file);
-  if (!edited.plan) throw new PlanError(file, edited.issues);
-  return edited.text;
+  return editMachines(seen, edits, file).text;
 }
 
 /** etcd and Ceph need the others' consent to every change; a single machine that is left can't have it. */

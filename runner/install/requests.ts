@@ -5,8 +5,10 @@
  *
  * Lines are only added and files only renamed, so several servers can do it at once.
  */
+
 import { appendFile, mkdir, readFile, rename, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { z } from 'zod';
 
 export interface Asked {
   /** ISO 8601. */
@@ -83,9 +85,17 @@ function fasterOther(error: NodeJS.ErrnoException): void {
   if (error.code !== 'ENOENT') throw error;
 }
 
+const schema = z.object({
+  at: z.string(),
+  from: z.string(),
+  macs: z.array(z.string()),
+  machine: z.string().optional(),
+  outcome: z.string(),
+});
+
 function parsed(line: string): Asked | undefined {
   try {
-    return JSON.parse(line) as Asked;
+    return schema.parse(JSON.parse(line));
   } catch {
     return undefined;
   }

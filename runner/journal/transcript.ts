@@ -3,6 +3,7 @@
  * line of the timing is a header, each further one `[seconds since the start, "o", bytes]` or
  * `[seconds, "r", "COLUMNSxROWS"]`, so that one file beside the other replays as a terminal.
  */
+
 import { createHash, type Hash } from 'node:crypto';
 import {
   closeSync,
@@ -16,6 +17,7 @@ import {
 } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
+import { z } from 'zod';
 import type { StatePaths } from '../state.ts';
 import { guarded } from './journal.ts';
 
@@ -28,6 +30,12 @@ export interface TimingHeader {
 export type TimingLine =
   | [seconds: number, type: 'o', bytes: number]
   | [seconds: number, type: 'r', size: string];
+
+const timingLine = z.union([
+  z.tuple([z.number(), z.literal('o'), z.number()]),
+  z.tuple([z.number(), z.literal('r'), z.string()]),
+  z.object({ startedAt: z.number(), columns: z.number(), rows: z.number() }),
+]);
 
 export const rawFile = (paths: StatePaths, run: string): string => join(paths.transcripts, `${run}.raw`);
 export const timingFile = (paths: StatePaths, run: string): string =>
@@ -162,17 +170,17 @@ function readTimingText(text: string): Timing {
   for (const line of text.split('\n')) {
     const value = parseLine(line);
     if (Array.isArray(value)) {
-      timing.lines.push(value as TimingLine);
+      timing.lines.push(value);
       if (value[1] === 'o') timing.bytes += value[2] as number;
-    } else if (value && typeof value === 'object') timing.header ??= value as TimingHeader;
+    } else if (value && typeof value === 'object') timing.header ??= value;
   }
   return timing;
 }
 
 /** A line that a killed runner left half written counts for nothing. */
-function parseLine(line: string): unknown {
+function parseLine(line: string): TimingLine | TimingHeader | undefined {
   try {
-    return JSON.parse(line);
+    return timingLine.parse(JSON.parse(line));
   } catch {
     return undefined;
   }

@@ -5,7 +5,7 @@ import { KfsError } from '../../../base/errors.ts';
 import { CHECKOUT } from '../../state.ts';
 import { paint } from '../context.ts';
 import { EXIT } from '../exit.ts';
-import { interruptSignal as interruptible } from '../terminal/interruptible.ts';
+import { interruptSignal } from '../terminal/interruptible.ts';
 
 export function register(program: Command): void {
   program
@@ -14,7 +14,7 @@ export function register(program: Command): void {
     .argument('[name...]', 'only benchmarks whose path contains one of these texts')
     .action(async (names: string[]) => {
       const { runCommand, tool } = await import('../../../e2e/harness/suite.ts');
-      const signal = interruptible();
+      const signal = interruptSignal();
       let failed = 0;
       for (const file of benchmarks(names)) {
         process.stdout.write(`\n${paint('bold', file)}\n`);

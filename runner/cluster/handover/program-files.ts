@@ -1,6 +1,10 @@
 /** What it takes to run kfs on one of the machines, without the pages and the tests. */
-import { existsSync, readFileSync } from 'node:fs';
+
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { z } from 'zod';
+import { KfsError } from '../../../base/errors.ts';
+import { readJson } from '../../../base/json-file.ts';
 import { CHECKOUT } from '../../state.ts';
 
 /** Packages that the steps need, the plan, and the services for new machines. */
@@ -24,16 +28,21 @@ const FILES = ['kfs', 'package.json', 'package-lock.json', 'LICENSE'];
 /** The pinned Node, by a link; and the mark without which `kfs` would install its packages. */
 const INSTALLED = ['node_modules/.bin/node', 'node_modules/.kfs-installed'];
 
-interface Locked {
-  dependencies?: Record<string, string>;
-  optionalDependencies?: Record<string, string>;
-}
+const versions = z.record(z.string(), z.string()).optional();
+const locked = z.object({ dependencies: versions, optionalDependencies: versions });
+type Locked = z.infer<typeof locked>;
+const lockFile = z.object({ packages: z.record(z.string(), locked) });
 
 /** Relative to the checkout. */
 export function programFiles(): string[] {
-  const { packages } = JSON.parse(readFileSync(join(CHECKOUT, 'package-lock.json'), 'utf8')) as {
-    packages: Record<string, Locked>;
-  };
+  const next = 'run this command from a git checkout of the book';
+  const packages = readJson(join(CHECKOUT, 'package-lock.json'), lockFile, next)?.packages;
+  if (!packages)
+    throw new KfsError(
+      'refused',
+      "this installation has no package-lock.json, so it can't be sent to a machine",
+      { next },
+    );
   const needed = new Set<string>();
   const add = (name: string, from: string): void => {
     const place = placeOf(name, from, packages);

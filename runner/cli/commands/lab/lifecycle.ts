@@ -4,7 +4,6 @@ import { existsSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
 import { type Command, Option } from 'commander';
 import { KfsError } from '../../../../base/errors.ts';
-import { replaceFile } from '../../../../base/replace-file.ts';
 import { ensureTestImage } from '../../../../lab/image/test-image.ts';
 import { Lab, type LabStatus, type Report } from '../../../../lab/lab.ts';
 import { readBootFile } from '../../../../lab/machine/boot.ts';
@@ -19,6 +18,7 @@ import {
   readPlan,
 } from '../../../../lab/spec.ts';
 import { handedOverSince } from '../../../journal/handover.ts';
+import { createPlan } from '../../../plan/edit.ts';
 import { type Globals, globals } from '../../context.ts';
 import { printResult } from '../../terminal/result.ts';
 import { printStatus, reporter } from './print.ts';
@@ -87,7 +87,7 @@ async function up({ paths, json }: Globals, flags: UpFlags): Promise<void> {
   if (!existsSync(paths.plan)) {
     const sshConfig = relative(dirname(paths.plan), lab.paths.sshConfig);
     const backend = flags.backend ?? before?.settings.backend ?? 'uml';
-    replaceFile(paths.plan, proposePlan(machines ?? 1, backend, sshConfig));
+    createPlan(paths.plan, proposePlan(machines ?? 1, backend, sshConfig), 0o644);
     report({ phase: 'plan', done: 1, total: 1, text: `wrote ${paths.plan}` });
   } else if (machines !== undefined) {
     const known = (await readPlan(paths.plan)).machines.length;

@@ -137,6 +137,12 @@ test('a join repeats what it needs of a newer edition, but restarts no member fo
   assert.deepEqual([...harmless.refusals, ...restarting.refusals], []);
 });
 
+test('a join installs no other version on a member', async () => {
+  const cluster = afterProof().under({ ...three, versions: { etcd: '9.9.9' } });
+  assert.equal((await cluster.join(['n2', 'n3']))?.kind, 'stuck');
+  assert.ok(!cluster.ran.includes('etcd-programs n1'));
+});
+
 test('on real machines, the whole book runs without a drill', async () => {
   const cluster = new Simulation(manifest, three);
   const steps = (await cluster.run({ what: [] })).map(({ step }) => cluster.core.step(step));

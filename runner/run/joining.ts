@@ -2,10 +2,12 @@
  * Selects the cells that bring the cluster in line with the machines of the plan, as far as the reader has come in the
  * book. Without new machines, that's what is left after a removal, or for a machine that was off.
  */
+
 import type { Step } from '../book/manifest.ts';
-import { followsMachines } from '../plan/variables.ts';
+import { contentsOf, followsMachines } from '../plan/variables.ts';
 import { type Closed, closeUnderNeeds } from './closure.ts';
 import type { Core } from './core.ts';
+import type { Cells } from './derive.ts';
 import { differing, latest } from './fold.ts';
 import { reachedSteps } from './reached.ts';
 import { Book, type CellRef, hostOf } from './subjects.ts';
@@ -31,9 +33,8 @@ export function joining(
   const appliesOnlyNow: Rule = (step, { subject }) =>
     names.length > 0 && reached.has(step.id) && !before.subjects(step.id).includes(subject);
   const listsOtherMachines: Rule = (step, ref) => {
-    const proof = latest(cells.folded(ref));
-    if (step.kind === 'event' || proof?.digest !== step.digest) return false;
-    const changed = differing(proof.inputs, cells.inputs(step, ref.subject));
+    if (step.kind === 'event' || latest(cells.folded(ref))?.digest !== step.digest) return false;
+    const changed = changedVariables(cells, step, ref);
     return changed.length > 0 && changed.every(followsMachines);
   };
 
@@ -43,22 +44,37 @@ export function joining(
   // A new machine's installation is only checked. Any other work by hand needs somebody who is there.
   const needsHands: Rule = (step, { subject }) =>
     step.handsMs !== undefined && (step.kind === 'event' || !names.includes(subject));
-  // Switching on a new machine must not erase or upgrade the others.
-  const disturbsMember: Rule = (step, ref) =>
+  // Switching on a new machine must not erase or upgrade the others, and restarts only what must know of it.
+  const erasesMember: Rule = (step, { subject }) => !names.includes(subject) && step.destroys !== undefined;
+  const upgradesMember: Rule = (step, ref) =>
     !names.includes(ref.subject) &&
-    (step.destroys !== undefined ||
-      (step.turn !== undefined && !listsOtherMachines(step, ref) && !appliesOnlyNow(step, ref)));
+    changedVariables(cells, step, ref).some(name => contentsOf(name) === 'build');
+  const restartsMember: Rule = (step, ref) =>
+    !names.includes(ref.subject) && Boolean(step.turn ?? step.restarts) && !isWanted(ref);
 
   const any =
     (...rules: Rule[]) =>
     (ref: CellRef) =>
       rules.some(rule => rule(book.step(ref.step)!, ref));
   const isWanted = any(isForNewMachine, appliesOnlyNow, listsOtherMachines);
-  const isExcluded = any(isOptional, waitsForAbsent, needsHands, disturbsMember);
+  const isExcluded = any(
+    isOptional,
+    waitsForAbsent,
+    needsHands,
+    erasesMember,
+    upgradesMember,
+    restartsMember,
+  );
   const wanted = book
     .cells()
     .filter(ref => isWanted(ref) && !isExcluded(ref) && cells.cell(ref)?.status !== 'done');
   return closeUnderNeeds(book, cells, wanted, isExcluded);
+}
+
+/** Since the cell's last proof. */
+function changedVariables(cells: Cells, step: Step, ref: CellRef): string[] {
+  const proof = latest(cells.folded(ref));
+  return proof ? differing(proof.inputs, cells.inputs(step, ref.subject)) : [];
 }
 
 /** The machines on which a step has run. A config on the workstation doesn't count. */

@@ -42,8 +42,8 @@ const others = testFiles([
     .map(file => `!${file}`),
 ]);
 
-/** A test that needs a lab says so with `skip: noLab`. */
-const lab = others.filter(file => /\bnoLab\b/.test(readFileSync(join(CHECKOUT, file), 'utf8')));
+/** A test that needs a lab says so with `skip: noLab`, or calls `requireHost`. */
+const lab = others.filter(file => /\b(noLab|requireHost)\b/.test(readFileSync(join(CHECKOUT, file), 'utf8')));
 
 export const FILES = {
   ...NAMED,

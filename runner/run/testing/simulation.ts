@@ -25,6 +25,7 @@ class FixedCore extends Core {
   readonly #inputs = inputsOf(this.book.plan, this.paths);
 
   override cellsUnder(book: Book): Cells {
+    if (book !== this.book) return super.cellsUnder(book);
     return new Cells({ book, history: this.history, inputs: this.#inputs });
   }
 }

@@ -37,7 +37,15 @@ const MAY_IMPORT: Record<string, string[]> = {
   'runner/control': ENGINE,
   'runner/protocol': ['runner/events.ts', 'runner/book', 'runner/pki/summary.ts'],
   'runner/install': ['runner/state.ts', 'runner/plan', 'software'],
-  'runner/lab': [...ENGINE, 'runner/state', 'runner/pki', 'runner/protocol', 'lab', 'software'],
+  'runner/lab': [
+    ...ENGINE,
+    'runner/install',
+    'runner/state',
+    'runner/pki',
+    'runner/protocol',
+    'lab',
+    'software',
+  ],
   'runner/cluster': [
     ...ENGINE,
     'runner/near.ts',

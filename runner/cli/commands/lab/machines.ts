@@ -11,8 +11,9 @@ import { ACTIONS, type Action } from '../../../../lab/keeper/protocol.ts';
 import { Lab } from '../../../../lab/lab.ts';
 import { readBootFile } from '../../../../lab/machine/boot.ts';
 import { insideLabArgv } from '../../../../lab/ssh.ts';
+import { switchOn } from '../../../lab/switch-on.ts';
 import type { StatePaths } from '../../../state.ts';
-import { globals } from '../../context.ts';
+import { globals, teller } from '../../context.ts';
 import { handTerminal } from '../../terminal/foreground.ts';
 import { printStatus } from './print.ts';
 
@@ -28,7 +29,10 @@ export function registerMachines(lab: Command): void {
           next: `use one of these: ${ACTIONS.join(', ')}`,
         });
       }
-      await change(command, lab => lab.power(name, action as Action));
+      const at = globals(command);
+      await change(command, lab =>
+        action === 'on' ? switchOn(at.paths, name, teller(at)) : lab.power(name, action as Action),
+      );
     });
   lab
     .command('cable <name> <out|in>')

@@ -110,16 +110,16 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
       return EXIT.ok;
     }
     const own = inLab ? (runner.plan()?.machines.map(({ name }) => name) ?? []) : [];
-    const kept = new ChapterCheckpoints(context.paths, flags.prove ?? false);
+    const checkpoints = new ChapterCheckpoints(context.paths, flags.prove ?? false);
     const begun =
       mayBeginLater(flags) && !runner.attached
-        ? await restoreIfUnchanged(kept, runner, asked.selection, context)
+        ? await restoreIfUnchanged(checkpoints, runner, asked.selection, context)
         : { runner, selection: asked.selection, restored: [] };
     runner = begun.runner;
     const options = {
       ...seriesOptions(flags),
       destroy: [...(asked.destroy ?? []), ...own],
-      ended: (step: string, signal?: AbortSignal) => saveChapterEnd(kept, runner, step, signal),
+      ended: (step: string, signal?: AbortSignal) => saveChapterEnd(checkpoints, runner, step, signal),
     };
     const shown = { ...flags, restored: begun.restored };
     if (begun.selection && !flags.twice && !context.json)

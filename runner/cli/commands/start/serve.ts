@@ -70,12 +70,12 @@ export async function start(at: Globals, options: StartOptions): Promise<void> {
 
 /** As `kfs run` does: who clicks through the book can return to the end of a chapter, too. */
 function saveChapterEnds({ paths }: Globals, runner: Runner, { series }: RunningServer['hub']): void {
-  const kept = new ChapterCheckpoints(paths, false);
-  let keeping = Promise.resolve();
-  series.between = () => keeping;
+  const checkpoints = new ChapterCheckpoints(paths, false);
+  let saving = Promise.resolve();
+  series.between = () => saving;
   runner.subscribe((event, cell) => {
     if (event.type !== 'run.finished' || !cell || !isGood(event.outcome)) return;
-    keeping = keeping.then(() => saveChapterEnd(kept, runner, cell.step));
+    saving = saving.then(() => saveChapterEnd(checkpoints, runner, cell.step));
   });
 }
 

@@ -24,7 +24,7 @@ test('where a step runs, in words', () => {
 
 test('what to know before it runs', () => {
   const step = one(
-    'step="a" on="first" hands="2m" destroys="the disk" reboots either="x" notrun several inturn',
+    'step="a" on="all" hands="2m" destroys="the disk" reboots either="x" notrun several inturn',
   );
   const alone = { several: false };
   assert.deepEqual(noticeWords(step, alone), [
@@ -36,8 +36,11 @@ test('what to know before it runs', () => {
     'There are several ways, and one is enough.',
     'Written, not run by us.',
   ]);
-  const usual = one('step="a" on="first" inturn');
+  const usual = one('step="a" on="all" inturn');
   assert.deepEqual(noticeWords(usual, alone), ['With several machines, one after the other.']);
+  assert.deepEqual(noticeWords(one('event="a" on="first" inturn drill'), alone), [
+    'A drill: on real machines, it runs only if you ask for it.',
+  ]);
 });
 
 test('what a reader without the runner must know: limits of time, and what to repeat for a new machine', () => {

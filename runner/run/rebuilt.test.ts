@@ -1,4 +1,3 @@
-/** What a rebuild means for a cluster that stands: asked of the real book. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';

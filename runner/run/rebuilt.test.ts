@@ -7,6 +7,7 @@ import { basename, join } from 'node:path';
 import { before, test } from 'node:test';
 import { compileBook } from '../book/compile.ts';
 import type { Manifest } from '../book/manifest.ts';
+import { isComplete } from '../events.ts';
 import { CLUSTER_VARIABLES, WORKSTATION_VARIABLES } from '../plan/variables.ts';
 import { CHECKOUT } from '../state.ts';
 import { Book } from './subjects.ts';
@@ -54,7 +55,7 @@ function finished(plan = PLAN): { story: Story; stale(): string[] } {
     story
       .cells()
       .all()
-      .flatMap(({ step, status }) => (status === 'done' ? [] : [step]));
+      .flatMap(({ step, status }) => (isComplete(status) ? [] : [step]));
   return { story, stale };
 }
 

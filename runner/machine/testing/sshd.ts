@@ -21,6 +21,16 @@ export function cannotRunSshd(): string | false {
   return false;
 }
 
+/**
+ * sshd gives each terminal to the group tty, and ends the session if it can't. Where /dev/pts doesn't do that by itself,
+ * an ordinary user needs a namespace in which the user's own group is tty. These are words for setpriv.
+ */
+function inGroupTty(): string[] {
+  const { uid } = userInfo();
+  if (uid === 0 || /^\S+ \/dev\/pts .*\bgid=/m.test(readFileSync('/proc/mounts', 'utf8'))) return [];
+  return ['unshare', `--map-user=${uid}`, '--map-group=tty', 'setpriv'];
+}
+
 export class TestSshd {
   /** What a runner is given: `ssh -F configFile name`. */
   readonly name = NAME;
@@ -51,7 +61,7 @@ export class TestSshd {
   /** Starts the daemon; returns when it accepts connections. */
   async up(): Promise<void> {
     // It ends with the test, however that ends.
-    const argv = ['--pdeathsig', 'TERM', SSHD, '-D', '-e', '-f', this.#at('sshd_config')];
+    const argv = [...inGroupTty(), '--pdeathsig', 'TERM', SSHD, '-D', '-e', '-f', this.#at('sshd_config')];
     const daemon = spawn('setpriv', argv, {
       stdio: ['ignore', 'ignore', 'pipe'],
     });

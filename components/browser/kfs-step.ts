@@ -2,6 +2,7 @@
  * A step that can be run. The page was complete without this: the element adds a line for each machine the step
  * is for, with its state and what can be done now, and the output below.
  */
+
 import { isComplete } from '../../runner/events.ts';
 import type { Cell } from '../../runner/protocol/messages.ts';
 import { announce } from './announce.ts';
@@ -9,6 +10,7 @@ import { askNames } from './ask-name.ts';
 import { h, show } from './dom.ts';
 import { STATUS_WORDS } from './icons.ts';
 import { LiveOutput, likelySize } from './live-output.ts';
+import { runSeries } from './run-series.ts';
 import { ask } from './runner.ts';
 import { StepRow } from './step-row.ts';
 import { StepValues } from './step-values.ts';
@@ -220,7 +222,6 @@ export class KfsStep extends HTMLElement {
     if (turn !== undefined) {
       // Each machine must finish its turn before the next one begins, so all steps of the turn run.
       const what = store.book!.steps.filter(step => step.turn === turn).map(({ id }) => id);
-      const { runSeries } = await import('./run-series.ts');
       return runSeries({ what, subjects: open.map(({ subject }) => subject) });
     }
     // One output at a time: that of the first.
@@ -234,7 +235,6 @@ export class KfsStep extends HTMLElement {
   async #runToHere(): Promise<void> {
     const chapter = store.step(this.#id)?.chapter;
     if (!chapter || !store.book) return;
-    const { runSeries } = await import('./run-series.ts');
     await runSeries({ what: [chapter], to: this.#id });
   }
 

@@ -34,6 +34,8 @@ const MAKERS = [
   'package-lock.json',
   'base/duration.ts',
   'runner/book',
+  'runner/events.ts',
+  'runner/plan/variables.ts',
   'runner/protocol',
 ];
 const KEEP = 3;

@@ -1,8 +1,10 @@
 /** `kfs test`, which is `npm test`. The tests are loaded only when it's called, so the program starts without them. */
+
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { globals } from '../context.ts';
 import { EXIT } from '../exit.ts';
 import { printResult } from '../terminal/result.ts';
+import { printVerdict } from '../terminal/verdict.ts';
 
 const HELP = `
 Scopes:
@@ -38,6 +40,7 @@ export function register(program: Command): void {
           listSuites().trimEnd(),
         );
       }
+      if (globals(command).json) return printVerdict();
       const interrupt = new AbortController();
       process.once('SIGINT', () => interrupt.abort()).once('SIGTERM', () => interrupt.abort());
       const passed = await runTests(names, flags, interrupt.signal);

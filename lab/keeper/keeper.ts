@@ -148,7 +148,7 @@ function labStatus(): LabStatus {
 
 async function answer(request: Request): Promise<Answer> {
   if (request.type === 'power') await machineOf(request.name).act(request.action);
-  if (request.type === 'cable') machineOf(request.name).plugCable(request.plugged);
+  if (request.type === 'cable') await machineOf(request.name).plugCable(request.plugged);
   if (request.type === 'add') await add(request);
   if (request.type === 'stick') plugStick(request.name, request.file);
   if (request.type === 'wait-off') await waitForOff(request.name, request.timeoutMs);

@@ -5,8 +5,8 @@ import { KfsError } from '../../base/errors.ts';
 import { findProgram } from '../../base/host-packages.ts';
 import { type Boot, decideBoot } from '../machine/boot.ts';
 import { onOneProcessor } from '../machine/processor.ts';
-import { qemuArgv, qemuPowerButton } from '../machine/qemu.ts';
-import { type Hardware, memoryFolder, umlArgv, umlPowerButton } from '../machine/uml.ts';
+import { qemuArgv, qemuCarrier, qemuPowerButton } from '../machine/qemu.ts';
+import { type Hardware, memoryFolder, umlArgv, umlCarrier, umlPowerButton } from '../machine/uml.ts';
 import { BRIDGE, tapName } from '../network/router.ts';
 import { type LabPaths, type MachinePaths, machinePaths } from '../paths.ts';
 import { type Backend, backendOf, type LabMachine } from '../spec.ts';
@@ -78,8 +78,8 @@ export class RunningMachine {
     this.stick = file;
   }
 
-  /** In the router's switch, or not. The card itself stays up: User-mode Linux does not take up one that was down. */
-  plugCable(plugged: boolean): void {
+  /** Without its cable, the machine's card isn't in the router's switch and has no carrier. */
+  async plugCable(plugged: boolean): Promise<void> {
     const argv = ['link', 'set', tapName(this.index), ...(plugged ? ['master', BRIDGE] : ['nomaster'])];
     const { failed, stderr } = execaSync(findProgram('ip')!, argv, { reject: false });
     if (failed)
@@ -88,6 +88,21 @@ export class RunningMachine {
       });
     this.unplugged = !plugged;
     this.console.note(plugged ? 'network cable plugged in' : 'network cable pulled out');
+    await this.setCarrier();
+  }
+
+  /** A frozen QEMU doesn't answer, so it's told when it thaws. One that has just started doesn't listen yet. */
+  private async setCarrier(): Promise<void> {
+    const { child, paths, spec } = this;
+    if (this.backend === 'uml') return umlCarrier(paths.run, spec.name, !this.unplugged);
+    while (child?.pid && this.child === child && !this.frozen) {
+      try {
+        return await qemuCarrier(paths.run, spec.name, !this.unplugged);
+      } catch (error) {
+        if (!(error as NodeJS.ErrnoException).syscall) throw error;
+        await sleep(50);
+      }
+    }
   }
 
   /** One press of the button after another; `cut` and `reset` do not wait for an orderly shutdown to end. */
@@ -114,6 +129,7 @@ export class RunningMachine {
     this.console.note(frozen ? 'frozen' : 'thawed');
     this.signal(frozen ? 'SIGSTOP' : 'SIGCONT');
     this.frozen = frozen;
+    await this.setCarrier();
   }
 
   private async on(): Promise<void> {
@@ -217,6 +233,7 @@ export class RunningMachine {
         this.over(child, resolve);
       });
     });
+    await this.setCarrier();
   }
 
   private over(child: Pick<Subprocess, 'pid'>, resolve: () => void): void {

@@ -23,7 +23,11 @@ test('a User-mode Linux machine has its disks in order, its card on its tap and 
   ]) {
     assert.ok(argv.includes(word), word);
   }
-  assert.ok(argv.includes('vec0:transport=tap,ifname=tap0,depth=128,gro=1,mac=52:54:00:77:00:11'));
+  assert.ok(
+    argv.includes(
+      'vec0:transport=tap,ifname=tap0,depth=128,gro=1,mac=52:54:00:77:00:11,unplugged=n1.unplugged',
+    ),
+  );
   assert.deepEqual(argv.slice(-3), ['root=LABEL=root', 'rw', 'console=ttyS0']);
 });
 

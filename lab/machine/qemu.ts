@@ -90,18 +90,25 @@ const clockOff = (hours: number, days: number): string =>
 
 const qmpSocket = (run: string, name: string): string => join(run, `${name}.qmp`);
 
-/** Presses the power button by QEMU's control socket. */
-export function qemuPowerButton(run: string, name: string): Promise<void> {
+export const qemuPowerButton = (run: string, name: string): Promise<void> =>
+  control(qmpSocket(run, name), { execute: 'system_powerdown' });
+
+/** Gives the card its carrier or takes it away. The card stays so when the machine reboots. */
+export const qemuCarrier = (run: string, name: string, carrier: boolean): Promise<void> =>
+  control(qmpSocket(run, name), { execute: 'set_link', arguments: { name: 'u0', up: carrier } });
+
+/** Sends one command to QEMU's control socket, and waits for the answer. */
+function control(path: string, command: { execute: string; arguments?: object }): Promise<void> {
   return new Promise((resolve, reject) => {
-    const socket = connect(qmpSocket(run, name));
+    const socket = connect(path);
     let text = '';
     socket.setEncoding('utf8');
-    socket.on('connect', () =>
-      socket.write('{"execute":"qmp_capabilities"}\n{"execute":"system_powerdown"}\n'),
-    );
+    socket.on('connect', () => socket.write(`{"execute":"qmp_capabilities"}\n${JSON.stringify(command)}\n`));
     socket.on('data', chunk => {
       text += chunk;
-      if ((text.match(/"return"/g) ?? []).length >= 2) socket.end();
+      const refusal = text.match(/\{"error".*/)?.[0];
+      if (refusal) socket.destroy(new Error(`QEMU refused ${command.execute}: ${refusal}`));
+      else if ((text.match(/"return"/g) ?? []).length >= 2) socket.end();
     });
     socket.on('close', () => resolve());
     socket.on('error', reject);

@@ -1,5 +1,5 @@
-/** User-mode Linux: the kernel is a program. Its command line, and how its keys are pressed. */
-import { statfsSync } from 'node:fs';
+/** User-mode Linux: the kernel is a program. Its command line, its power button, and its cable. */
+import { rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { findProgram } from '../../base/host-packages.ts';
@@ -48,7 +48,7 @@ export function umlArgv(kernel: UmlKernel, machine: Hardware, boot: Boot): strin
     `umid=${machine.name}`,
     `uml_dir=${umlFolder(machine.run)}`,
     ...['seccomp=on', 'noreboot', 'con=null', 'ssl=null', 'ssl0=fd:0,fd:1'],
-    `vec0:transport=tap,ifname=${machine.tap},depth=128,gro=1,mac=${machine.mac}`,
+    `vec0:transport=tap,ifname=${machine.tap},depth=128,gro=1,mac=${machine.mac},unplugged=${unplugged(machine.name)}`,
     `hostfs=${kernel.modules}`,
     modules,
     ...QUIET,
@@ -62,6 +62,16 @@ export function umlArgv(kernel: UmlKernel, machine: Hardware, boot: Boot): strin
 const QUIET = ['dummy.numdummies=0', 'nbd.nbds_max=0', 'pty.legacy_count=0'];
 
 const umlFolder = (run: string): string => join(run, 'uml');
+
+/** The card has no carrier while this file exists (uml/vector-unplugged.patch). The kernel runs in the folder `run`. */
+const unplugged = (name: string): string => `${name}.unplugged`;
+
+/** Gives the card its carrier or takes it away, also for a machine that is off or frozen. */
+export function umlCarrier(run: string, name: string, carrier: boolean): void {
+  const file = join(run, unplugged(name));
+  if (carrier) rmSync(file, { force: true });
+  else writeFileSync(file, '');
+}
 
 /** Presses ctrl-alt-del: systemd stops everything in order and restarts, which `noreboot` turns into an end. */
 export async function umlPowerButton(run: string, name: string): Promise<void> {

@@ -35,14 +35,22 @@ export function registerMachines(lab: Command): void {
       );
     });
   lab
-    .command('cable <name> <out|in>')
-    .description("pull a machine's network cable out, or plug it in")
-    .action(async (name: string, way: string, _options, command: Command) => {
+    .command('cable <name...>')
+    .usage('[options] <name...> <out|in>')
+    .description('pull out the network cables of these machines (out), or plug them in (in)')
+    .action(async (words: string[], _options, command: Command) => {
+      const [names, way] = [words.slice(0, -1), words.at(-1)];
+      if (names.length === 0)
+        throw new KfsError('usage', 'the command needs a machine, and then out or in', {
+          next: 'kfs lab cable n1 out',
+        });
       if (way !== 'out' && way !== 'in')
         throw new KfsError('usage', `a cable is in or out, not ${way}`, {
-          next: `kfs lab cable ${name} out`,
+          next: `kfs lab cable ${names.join(' ')} out`,
         });
-      await change(command, lab => lab.cable(name, way === 'in'));
+      await change(command, async lab => {
+        for (const name of names) await lab.cable(name, way === 'in');
+      });
     });
   lab
     .command('stick <name> [image]')

@@ -6,6 +6,11 @@ const named = (name: string, probe: string, why: string): HostPackage => ({ pack
 export const CHROMIUM = named('chromium', process.env.CHROMIUM ?? 'chromium', 'a real browser for the pages');
 export const POPPLER = named('poppler-utils', 'pdfinfo', 'reads the printed book');
 export const SHELLCHECK = named('shellcheck', 'shellcheck', "kfs lint looks at every step's shell with it");
+export const PYFLAKES = named(
+  'pyflakes3',
+  'pyflakes3',
+  'kfs lint checks the Python programs inside steps with it',
+);
 export const GO = named('golang-go', 'go', "asks Go's verifier about our certificates");
 export const SUDO = named('sudo', 'sudo', 'a step that is stopped may have used it');
 
@@ -30,6 +35,7 @@ export const UNIT = [
   ...SSH,
   ...NAMESPACES,
   SHELLCHECK,
+  PYFLAKES,
   named('procps', 'pgrep', 'finds the processes of a step'),
   named('zsh', 'zsh', "reads the plan's variables"),
   named('cpio', 'cpio', 'unpacks an archive of ours'),

@@ -15,7 +15,7 @@ import { mistakesSuite } from '../mistakes/suite.ts';
 import { upgradedSuite } from '../upgraded/suite.ts';
 import { browserSuite } from './browser.ts';
 import { FILES } from './files.ts';
-import { CHROMIUM, GO, POPPLER, SHELLCHECK, SSH, SUDO, UNIT } from './packages.ts';
+import { CHROMIUM, GO, POPPLER, PYFLAKES, SHELLCHECK, SSH, SUDO, UNIT } from './packages.ts';
 import { recordSuite } from './record.ts';
 import { countCommands, type Suite, tool } from './suite.ts';
 import { unitSuite } from './unit.ts';
@@ -31,7 +31,7 @@ export const SUITES: Suite[] = [
     name: 'book',
     scope: 'quick',
     about: 'kfs lint: every chapter',
-    needs: [SHELLCHECK],
+    needs: [SHELLCHECK, PYFLAKES],
     run: context => countCommands([[join(CHECKOUT, 'kfs'), ['lint']]], context),
   },
   recordSuite,

@@ -22,6 +22,7 @@ import { hands } from './rules/hands.ts';
 import { headings } from './rules/headings.ts';
 import { links, type Site } from './rules/links.ts';
 import { oneForm } from './rules/one-form.ts';
+import { pythonPrograms } from './rules/python-programs.ts';
 import { stepTexts, type TextRule } from './rules/rule.ts';
 import { secrets } from './rules/secrets.ts';
 import { shellPrograms } from './rules/shell-programs.ts';
@@ -73,7 +74,7 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
     links(await readSite(dir, book, glossary)),
     terms(glossary),
   ];
-  const shell = await shellPrograms(texts, options.shellcheck);
+  const linted = await Promise.all([shellPrograms(texts, options.shellcheck), pythonPrograms(texts)]);
   return {
     findings: sortFindings([
       ...book.findings,
@@ -81,12 +82,12 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
         .filter(({ parsed }) => isRead(parsed))
         .flatMap(chapter => chapterRules.flatMap(rule => rule(chapter))),
       ...texts.flatMap(text => textRules.flatMap(rule => rule(text))),
-      ...shell.findings,
+      ...linted.flatMap(({ findings }) => findings),
       ...turnFindings(book.manifest),
       ...drillFindings(book.manifest),
       ...hookFindings(book.outline.hooks, book.manifest.hooks),
     ]),
-    notices: shell.notice ? [shell.notice] : [],
+    notices: linted.flatMap(({ notice }) => notice ?? []),
     chapters: book.manifest.chapters.length,
     steps: book.manifest.steps.length,
   };

@@ -78,3 +78,28 @@ test('shellcheck: one text that it cannot read does not hide the others', needsS
     ['2 shell-syntax', '10 shellcheck'],
   );
 });
+
+test('shellcheck: programs inside a step, at their place in the page', needsShellcheck, async () => {
+  const write = (opening: string, body: string) => `install -D -m 0755 /dev/stdin ${opening}\n${body}\nEOF`;
+  const cases: [string, string[]][] = [
+    [write("/bin/a <<'EOF'", '#!/bin/sh\necho "$lost"'), ['3:7 SC2154']],
+    [write("/etc/a.sh <<'EOF'", '[[ -e /a ]]'), ['2:1 SC3010']],
+    [write("/bin/a <<'EOF'", '#!/bin/bash\n[[ -e /a ]]'), []],
+    [write('/bin/a <<EOF', '#!/bin/sh\nx=$KFS_HOME\necho "\\$x \\$lost"'), ['4:12 SC2154']],
+    [write('/etc/a.conf <<EOF', 'if "no shell'), []],
+    ["sudo sh -c 'cd /a\n  ls'", ['1:13 SC2164']],
+    ["sudo sh -ec 'cd /a\n  ls'", []],
+    ['ssh n1 \'\n  echo "$lost"\'', ['2:9 SC2154']],
+    [
+      'kubectl apply -f - <<EOF\napiVersion: v1\ncommand:\n  - sh\n  - -c\n  - |\n    true\n    echo "\\$lost"\nEOF',
+      ['8:12 SC2154'],
+    ],
+  ];
+  const found = await Promise.all(cases.map(([text]) => shellPrograms(texts(step('a', text)))));
+  assert.deepEqual(
+    found.map(({ findings }) =>
+      findings.map(({ place, what }) => `${place.line - 1}:${place.column} ${what.split(' ')[0]}`),
+    ),
+    cases.map(([, expected]) => expected),
+  );
+});

@@ -1,61 +1,51 @@
 /**
- * Rules `shell-syntax` and `shellcheck`: what the shell itself and shellcheck say of each text. All texts are
- * written to one temporary directory, and each program is started once.
+ * Rules `shell-syntax` and `shellcheck`: what the shell itself and shellcheck say of each text, and of the shell
+ * programs inside it. Each linter is started once.
  */
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
 import type { Finding } from '../finding.ts';
+import { type Linted, programsInside, runOn, type Source } from './linter.ts';
 import type { StepText } from './rule.ts';
 
 /** As the runner starts it; shellcheck takes `-e` from it and does not ask for `cd … || exit`. */
 const HEADER = '#!/bin/bash -eu\n';
 
-export interface ShellFindings {
-  findings: Finding[];
-  /** Why shellcheck did not look at them, if it did not. */
-  notice?: string;
-}
+/** Known findings whose correction changes a step, and so must wait for its next run in the lab. */
+const WAITING = [
+  'SC2045 in a program inside `base-snapshot`',
+  'SC2164 in a program inside `base-snapshot-rotation`',
+];
 
 export const SHELLCHECK_MISSING =
   "shellcheck isn't installed, so its checks were skipped (to install it: sudo apt-get install shellcheck)";
 
 /** `shellcheck`: the program to call; tests name another. */
-export async function shellPrograms(
-  texts: readonly StepText[],
-  shellcheck = 'shellcheck',
-): Promise<ShellFindings> {
+export async function shellPrograms(texts: readonly StepText[], shellcheck = 'shellcheck'): Promise<Linted> {
   if (texts.length === 0) return { findings: [] };
-  const folder = await mkdtemp(join(tmpdir(), 'kfs-lint-'));
-  try {
-    const files = texts.map((_, index) => join(folder, String(index)));
-    await Promise.all(files.map((file, index) => writeFile(file, HEADER + texts[index]?.text)));
-    const syntax = await bashSyntax(files, texts);
-    const broken = new Set(syntax.map(one => one.text));
-    const sound = files.filter((_, index) => !broken.has(texts[index] as StepText));
-    const checked = await runShellcheck(sound, texts, shellcheck);
-    return {
-      findings: [...syntax.map(one => one.finding), ...checked.findings],
-      ...noticeOf(checked.notice),
-    };
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+  const syntax = await bashSyntax(texts);
+  const sound = texts.filter(text => !syntax.some(one => one.text === text));
+  const sources = sound.flatMap(text => [
+    wholeText(text),
+    ...programsInside(text, 'bash'),
+    ...programsInside(text, 'sh'),
+  ]);
+  const checked = await runShellcheck(sources, shellcheck);
+  return { ...checked, findings: [...syntax.map(one => one.finding), ...checked.findings] };
 }
 
-const noticeOf = (notice: string | undefined): { notice?: string } => (notice ? { notice } : {});
+const wholeText = (text: StepText): Source => ({
+  text: HEADER + text.text,
+  name: `the ${text.isCheck ? 'check' : 'text'} of \`${text.step.id}\``,
+  placeOf: (line, column) => text.atLine(line - 2, column - 1),
+});
 
 const SYNTAX_LOOP = 'for f in "$@"; do LC_ALL=C bash -n "$f"; done; true';
 
-async function bashSyntax(
-  files: string[],
-  texts: readonly StepText[],
-): Promise<{ text: StepText; finding: Finding }[]> {
-  const { stderr } = await run('bash', ['-c', SYNTAX_LOOP, 'bash', ...files]);
+async function bashSyntax(texts: readonly StepText[]): Promise<{ text: StepText; finding: Finding }[]> {
+  const { stderr } = await runOn(texts.map(wholeText), 'bash', ['-c', SYNTAX_LOOP, 'bash']);
   const seen = new Set<StepText>();
   return stderr.split('\n').flatMap(line => {
     const match = /^(.*?): line (\d+): (?:(?:syntax error|warning): )?(.*)$/.exec(line);
-    const text = match ? texts[Number(basename(match[1] as string))] : undefined;
+    const text = match ? texts[Number(match[1])] : undefined;
     if (!match || !text || seen.has(text)) return [];
     seen.add(text);
     const finding: Finding = {
@@ -81,14 +71,9 @@ interface Comment {
   message: string;
 }
 
-async function runShellcheck(
-  files: string[],
-  texts: readonly StepText[],
-  program: string,
-): Promise<ShellFindings> {
-  if (files.length === 0) return { findings: [] };
-  const options = ['--shell=bash', '--severity=warning', '--format=json1', '--norc'];
-  const result = await run(program, [...options, ...files]);
+async function runShellcheck(sources: readonly Source[], program: string): Promise<Linted> {
+  if (sources.length === 0) return { findings: [] };
+  const result = await runOn(sources, program, ['--severity=warning', '--format=json1', '--norc']);
   if (result.code === 'ENOENT') return { findings: [], notice: SHELLCHECK_MISSING };
   if (!result.stdout.trim().startsWith('{'))
     throw new Error(`shellcheck failed: ${result.stderr || result.shortMessage}`);
@@ -97,28 +82,22 @@ async function runShellcheck(
     findings: comments
       .filter(comment => !isOfThePlan(comment))
       .flatMap(comment => {
-        const text = texts[Number(basename(comment.file))];
-        return text ? [toFinding(comment, text)] : [];
-      }),
+        const source = sources[Number(comment.file)];
+        return source ? [toFinding(comment, source)] : [];
+      })
+      .filter(({ what }) => !WAITING.includes(what)),
   };
 }
 
 /** The runner exports the plan's variables; shellcheck cannot know. */
 const isOfThePlan = ({ code, message }: Comment): boolean => code === 2154 && /\bKFS_/.test(message);
 
-function toFinding({ line, column, code, message }: Comment, text: StepText): Finding {
+function toFinding({ line, column, code, message }: Comment, source: Source): Finding {
   return {
-    place: text.atLine(line - 2, column - 1),
+    place: source.placeOf(line, column),
     rule: 'shellcheck',
-    what: `SC${code} in the ${text.isCheck ? 'check' : 'text'} of \`${text.step.id}\``,
+    what: `SC${code} in ${source.name}`,
     why: message.trim().replace(/\.$/, ''),
     mend: `see shellcheck.net/wiki/SC${code}`,
   };
-}
-
-/** A program that ends with a status is no error here: shellcheck says so when it found something. */
-async function run(program: string, args: string[]) {
-  // Every command compiles the book, but only lint gets here.
-  const { execa } = await import('execa');
-  return execa(program, args, { stdin: 'ignore', reject: false });
 }

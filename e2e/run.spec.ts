@@ -28,7 +28,7 @@ test('the check is there on demand, and the values of the variables', async ({ p
   const step = page.locator('kfs-step[data-step="greet"]');
   await step.getByText('How it is proven').click();
   await expect(step.getByText('grep --quiet hello')).toBeVisible();
-  await step.getByRole('button', { name: 'Values' }).click();
+  await step.getByText('The values of its variables').click();
   await expect(step.locator('.kfs-values')).toContainText('$KFS_HOME');
   await expect(step.locator('.kfs-values')).toContainText(`${runner.state}/work`);
 });

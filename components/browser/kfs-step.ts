@@ -82,19 +82,18 @@ export class KfsStep extends HTMLElement {
   }
 
   #build(): void {
-    this.#more.append(this.#fold, this.#all, this.#here, this.#values.button);
+    this.#more.append(this.#fold, this.#all, this.#here);
     const controls = h(
       'div',
       { class: 'kfs-controls not-content' },
       this.#list,
       this.#notice,
       this.#more,
-      this.#values.element,
     );
     controls.append(this.#output.element, this.#verdict);
-    const figure = this.querySelector(':scope > .expressive-code, :scope > figure, :scope > pre');
-    if (figure) figure.after(controls);
-    else this.append(controls);
+    const figure = this.querySelector(':scope > :is(.kfs-listing, .expressive-code, figure, pre)');
+    if (figure) figure.after(controls, this.#values.element);
+    else this.append(controls, this.#values.element);
   }
 
   #render(): void {

@@ -4,8 +4,7 @@ import { ask } from './runner.ts';
 import { store } from './store.ts';
 
 export class StepValues {
-  readonly button: HTMLButtonElement;
-  readonly element = h('div', { class: 'kfs-values', hidden: true });
+  readonly element: HTMLDetailsElement;
   #step: string;
   #subjects: string[] = [];
   #select = h('select', { 'aria-label': 'Values for', onchange: () => void this.#load() });
@@ -13,36 +12,23 @@ export class StepValues {
 
   constructor(step: string) {
     this.#step = step;
-    this.button = h(
-      'button',
-      {
-        type: 'button',
-        class: 'kfs-button quiet',
-        'aria-expanded': 'false',
-        onclick: () => this.#toggle(),
-        hidden: true,
-      },
-      'Values',
-      h('span', { class: 'sr-only' }, ` of the variables in ${step}`),
+    this.element = h(
+      'details',
+      { class: 'kfs-variables', hidden: true },
+      h('summary', {}, 'The values of its variables'),
+      h('div', { class: 'kfs-values not-content' }, this.#select, this.#list),
     );
-    this.element.append(this.#select, this.#list);
+    this.element.addEventListener('toggle', () => this.element.open && void this.#load());
   }
 
   offer(subjects: string[], able: boolean): void {
     const uses = (store.step(this.#step)?.variables.length ?? 0) > 0;
-    show(this.button, uses && subjects.length > 0);
-    this.button.disabled = !able;
+    show(this.element, uses && subjects.length > 0 && (able || this.element.open));
     if (subjects.join() !== this.#subjects.join()) {
       this.#subjects = subjects;
       this.#select.replaceChildren(...subjects.map(name => h('option', { value: name }, name)));
       show(this.#select, subjects.length > 1);
     }
-  }
-
-  #toggle(): void {
-    this.element.hidden = !this.element.hidden;
-    this.button.setAttribute('aria-expanded', String(!this.element.hidden));
-    if (!this.element.hidden) void this.#load();
   }
 
   async #load(): Promise<void> {

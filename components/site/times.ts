@@ -31,6 +31,8 @@ export interface Times {
   longest: StepTime[];
   /** What steps printed, by step. */
   outputs: Record<string, string>;
+  /** The heading above each of these steps. */
+  headings: Record<string, string>;
   figures: NonNullable<RunRecord['figures']>;
 }
 
@@ -63,6 +65,7 @@ export function timesOf(
       .sort((a, b) => b.ms - a.ms)
       .slice(0, longest),
     outputs: Object.fromEntries(current.map(({ id }) => [id, record.steps[id]?.output ?? ''])),
+    headings: Object.fromEntries(current.map(({ id, heading }) => [id, heading.text])),
     figures: record.figures ?? {},
   };
 }

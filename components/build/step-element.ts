@@ -3,6 +3,7 @@
  * that says where it runs. It reads fully without a script; the runner's custom element adds the rest.
  */
 import type { Step } from '../../runner/book/manifest.ts';
+import type { Note } from '../../runner/book/notes.ts';
 import { hintWords, noticeWords, recordWords, type StepRecord, whereWords } from './words.ts';
 
 /** The nodes that are made here: Sätteri renders `hName` as the element and `hProperties` as its attributes. */
@@ -15,10 +16,18 @@ export interface PageNode {
   data?: { hName: string; hProperties?: Record<string, string> };
 }
 
-/** `display` is what the code frame gets to read of the fence's meta: a title, never a step's attributes. */
+/** How a step looks. Nothing of this is in its digest. */
+export interface Display {
+  /** What the code frame gets to read of the fence's meta: a title, never a step's attributes. */
+  frame: string;
+  /** The text talks about the output, so it's open. That of a read-only step always is. */
+  output: boolean;
+  notes: Note[];
+}
+
 export function stepElement(
   step: Step,
-  display: string,
+  display: Display,
   page: { several: boolean },
   record?: StepRecord,
 ): PageNode {
@@ -33,10 +42,28 @@ export function stepElement(
       ]
     : [];
   return element('kfs-step', attributesOf(step), [
-    code(step.text, display),
+    listingOf(step, display),
     ...check,
-    ...outputOf(step, record),
+    ...outputOf(step, record, display.output || step.kind === 'show'),
     metaOf(step, page, record),
+  ]);
+}
+
+/** The notes follow the whole text, and `styles/listing.css` shows each above its lines. */
+function listingOf(step: Step, { frame, notes }: Display): PageNode {
+  if (notes.length === 0) return code(step.text, frame);
+  const lines = step.text.split('\n');
+  const items = notes.map(({ line, content }) =>
+    element('li', { style: `order:${2 * line}`, ...(line === 0 && { class: 'first' }) }, [
+      element('span', { class: 'sr-only', 'data-pagefind-ignore': '' }, [
+        text(`From line ${line + 1}, ${lines[line]?.trim()}: `),
+      ]),
+      ...(content as PageNode[]),
+    ]),
+  );
+  return element('div', { class: 'kfs-listing' }, [
+    code(step.text, `${frame} cuts="${notes.map(({ line }) => line).join()}"`.trim()),
+    element('ol', { class: 'kfs-notes' }, items),
   ]);
 }
 
@@ -83,12 +110,13 @@ function metaOf(step: Step, page: { several: boolean }, record: StepRecord | und
 }
 
 /** What the recorded run printed; only of this very text. */
-function outputOf(step: Step, record: StepRecord | undefined): PageNode[] {
+function outputOf(step: Step, record: StepRecord | undefined, open: boolean): PageNode[] {
   if (!record?.output?.trim() || record.digest !== step.digest) return [];
   return [
-    element('details', { class: 'kfs-output', 'data-pagefind-ignore': '' }, [
+    element('details', { class: 'kfs-output', 'data-pagefind-ignore': '', ...(open && { open: 'open' }) }, [
       element('summary', {}, [text('What it printed in the recorded run')]),
-      element('pre', {}, [element('samp', {}, [text(record.output)])]),
+      // On a phone it scrolls, so that its columns stay in line, and so the keyboard must reach it.
+      element('pre', { tabindex: '0' }, [element('samp', {}, [text(record.output)])]),
     ]),
   ];
 }

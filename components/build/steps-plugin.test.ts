@@ -140,6 +140,23 @@ test('the recorded run is shown for its own text only', () => {
   rmSync(join(book, 'content', 'record.json'));
 });
 
+test('the output of a read-only step is open, and that of another step on request', () => {
+  const source = ['show="a"', 'gate="b"', 'gate="c" output']
+    .map(meta => `\`\`\`sh ${meta} on="first"\nid\n\`\`\`\n`)
+    .join('\n');
+  const { steps } = compileChapter(source, 'c.mdx');
+  assert.equal(steps[1]!.digest, steps[2]!.digest);
+  const entries = steps.map(({ id, digest }) => [id, { digest, durationMs: 1, subject: 'm1', output: 'root' }]);
+  const file = join(book, 'content', 'record.json');
+  writeFileSync(file, JSON.stringify({ format: 1, steps: Object.fromEntries(entries) }));
+  const folds = render(source).match(/<details class="kfs-output"[^>]*>/g);
+  rmSync(file);
+  assert.deepEqual(
+    folds?.map(tag => / open\b/.test(tag)),
+    [true, false, true],
+  );
+});
+
 test('a step that does not compile stops the page with its line', () => {
   assert.throws(
     () => render('text\n\n```sh step="a" on="nowhere"\nx\n```\n'),

@@ -1,7 +1,7 @@
 /**
  * The Markdown plugin that puts each step of a chapter on its page. It compiles the chapter's own source with the
- * very compiler that makes the manifest, so that page and manifest cannot differ; a fence of a check is taken from
- * where it stands and folded into its step.
+ * very compiler that makes the manifest, so that page and manifest cannot differ; a fence of a check and the
+ * notes are taken from where they stand and put into their step.
  */
 import { fileURLToPath } from 'node:url';
 import { defineMdastPlugin, type MdastPluginEntry } from 'satteri';
@@ -9,8 +9,10 @@ import { formatError } from '../../base/errors.ts';
 import { compileChapter } from '../../runner/book/chapter.ts';
 import { BookError } from '../../runner/book/finding.ts';
 import type { Step } from '../../runner/book/manifest.ts';
+import { parseMeta } from '../../runner/book/meta.ts';
+import { placeNotes } from '../../runner/book/notes.ts';
 import { readRecord } from './record.ts';
-import { stepElement } from './step-element.ts';
+import { type Display, stepElement } from './step-element.ts';
 
 export interface StepsPluginOptions {
   /** Folder of the book; for `content/record.json`. */
@@ -21,7 +23,10 @@ export interface StepsPluginOptions {
 export function stepsPlugin({ book }: StepsPluginOptions): MdastPluginEntry {
   return ({ source, fileURL }) => {
     if (!/^\s*[>\s]*(`{3,}|~{3,})/m.test(source)) return null;
-    const { steps, findings } = compileChapter(source, fileURL ? fileURLToPath(fileURL) : 'chapter.mdx');
+    const chapter = compileChapter(source, fileURL ? fileURLToPath(fileURL) : 'chapter.mdx');
+    const { steps } = chapter;
+    const { notes, findings: misplaced } = placeNotes(chapter);
+    const findings = [...chapter.findings, ...misplaced];
     const record = readRecord(book);
     const [byPlace, checks] = placesOf(steps);
     const page = { several: steps.every(step => step.when?.includes('several')) };
@@ -38,7 +43,12 @@ export function stepsPlugin({ book }: StepsPluginOptions): MdastPluginEntry {
         const at = `${start.line}:${start.column}`;
         if (checks.has(at)) context.removeNode(node);
         const step = byPlace.get(at);
-        if (step) return stepElement(step, displayOf(node.meta ?? ''), page, record[step.id]) as never;
+        if (!step) return;
+        const display = { ...displayOf(node.meta ?? ''), notes: notes.get(step.id) ?? [] };
+        return stepElement(step, display, page, record[step.id]) as never;
+      },
+      mdxJsxFlowElement(node, context) {
+        if (node.name === 'Notes') context.removeNode(node);
       },
     });
   };
@@ -50,7 +60,9 @@ function placesOf(steps: readonly Step[]): [Map<string, Step>, Set<string>] {
   return [new Map(steps.map(step => [at(step.place), step])), new Set(checks)];
 }
 
-/** What Expressive Code may see: a frame's title, and whether long lines wrap. */
-function displayOf(meta: string): string {
-  return meta.match(/(?<=^|\s)(title=("[^"]*"|'[^']*')|wrap)(?=\s|$)/g)?.join(' ') ?? '';
+function displayOf(meta: string): Omit<Display, 'notes'> {
+  return {
+    frame: meta.match(/(?<=^|\s)title=("[^"]*"|'[^']*')(?=\s|$)/)?.[0] ?? '',
+    output: parseMeta(meta).attributes.some(({ name }) => name === 'output'),
+  };
 }

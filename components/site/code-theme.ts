@@ -1,6 +1,6 @@
 /**
  * The book's own code theme, light and dark: ink for what runs, three hues and no more. Petrol for variables, moss for
- * strings and files' bodies, the rubric for options; comments in faint italics. All pairs pass 4.5 : 1 on their ground.
+ * strings and values, the rubric for options; comments in faint italics. All pairs pass 4.5 : 1 on their ground.
  */
 interface Palette {
   ground: string;
@@ -12,7 +12,7 @@ interface Palette {
   option: string;
 }
 
-const light: Palette = {
+export const light: Palette = {
   ground: '#f4f5f0',
   ink: '#1b2427',
   faint: '#667174',

@@ -3,10 +3,12 @@
 import type { ExpressiveCodePlugin } from '@astrojs/starlight/expressive-code';
 import type { StarlightUserConfig } from '@astrojs/starlight/types';
 import { codeThemes } from './code-theme.ts';
+import { highlight } from './highlight.ts';
+import { listing } from './listing.ts';
 
 /**
- * A block that scrolls becomes a landmark in the browser, and a landmark needs a name of its own: its first line, its
- * length, and its number on the page, for many begin with the same line.
+ * A screen reader announces a block by a name of its own: its first line, its length, and its number on the page,
+ * for many begin with the same line.
  */
 const named: ExpressiveCodePlugin = {
   name: 'named-blocks',
@@ -26,20 +28,22 @@ const named: ExpressiveCodePlugin = {
 };
 
 export const expressiveCode: StarlightUserConfig['expressiveCode'] = {
-  plugins: [named],
+  plugins: [highlight, listing, named],
+  // `highlight` calls Shiki itself, once for each language in a block.
+  shiki: false,
   themes: codeThemes as never,
   useStarlightUiThemeColors: false,
   // Tabs stay tabs, and comments are copied too: the copied text is the executed text.
   tabWidth: 0,
   frames: { removeCommentsWhenCopyingTerminalFrames: false },
   // A step is no terminal window: no title bar with three dots.
-  defaultProps: { frame: 'none' },
+  defaultProps: { frame: 'none', wrap: true, hangingIndent: 2 },
   styleOverrides: {
     codeFontFamily: 'var(--mono)',
-    codeFontSize: '0.84375rem',
+    codeFontSize: '0.8125rem',
     codeLineHeight: '1.62',
     codePaddingBlock: '0.9rem',
-    codePaddingInline: '1.1rem',
+    codePaddingInline: '0.9rem',
     uiFontFamily: 'var(--interface)',
     uiFontSize: '0.8125rem',
     borderRadius: 'var(--radius)',

@@ -212,6 +212,28 @@ test('on a phone no page is wider than the screen', WHOLE_BOOK, async () => {
   assert.deepEqual(wider, []);
 });
 
+test('on a desktop, every step shows its exact text, and no line is cut off', WHOLE_BOOK, async () => {
+  const { steps } = await compileBook(CHECKOUT);
+  for (const [slug, own] of Map.groupBy(steps, step => step.page)) {
+    const page = await open(`${BASE}${slug}/`, { viewport: { width: 1440, height: 900 } }, 'load');
+    const shown = await page.locator('kfs-step').evaluateAll(elements =>
+      elements.map(element => {
+        const lines = [...element.querySelector('pre')!.querySelectorAll('.ec-line')];
+        const edge = element.getBoundingClientRect().right;
+        return {
+          text: lines.map(line => `${line.textContent.replace(/\n$/, '')}\n`).join(''),
+          cut: lines.some(line => line.getBoundingClientRect().left + line.scrollWidth > edge + 1),
+        };
+      }),
+    );
+    assert.deepEqual(
+      shown,
+      own.map(({ text }) => ({ text, cut: false })),
+    );
+    await page.close();
+  }
+});
+
 /** Pages on which the colored words of code are looked at too: they are the same everywhere, and half of all elements. */
 const WITH_CODE = ['', 'outline/', 'before/how-to-read/'].map(path => BASE + path);
 
@@ -221,7 +243,6 @@ test('axe finds nothing on a page, and all text has contrast enough in both them
   for (const path of process.env.KFS_FULL ? pages : new Set([...WITH_CODE, ...samples])) {
     const code = WITH_CODE.includes(path);
     const page = await open(path, { colorScheme: 'light' }, 'load');
-    await page.waitForFunction(blocksAreReachable);
     assert.deepEqual(await problemsOf(page, code), [], path);
     await page.evaluate(() => {
       document.documentElement.dataset.theme = 'dark';
@@ -260,12 +281,4 @@ async function problemsOf(page: Page, code: boolean, rules?: string[]): Promise<
   const { violations } = await builder.setLegacyMode().analyze();
   const examples = (nodes: { html: string }[]) => nodes.slice(0, 3).map(({ html }) => html);
   return violations.map(({ id, nodes }) => `${id}: ${examples(nodes).join(' | ')}`);
-}
-
-/** Expressive Code makes visible blocks that scroll reachable by key once the page is idle: on a slow host, after all has loaded. */
-function blocksAreReachable(): boolean {
-  if (document.readyState !== 'complete' || document.fonts.status !== 'loaded') return false; // widths still change
-  const blocks = [...document.querySelectorAll('.expressive-code pre')];
-  const scrolling = blocks.filter(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth);
-  return scrolling.every(block => block.hasAttribute('tabindex') || block.closest('details:not([open])'));
 }

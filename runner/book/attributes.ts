@@ -17,8 +17,8 @@ export const PLACES = ['workstation', ...ROLES, 'all', 'first', 'new', ...ROLES.
 export const DEFAULT_TIMEOUT_MS = 600_000;
 export const DEFAULT_SETTLE_MS = 0;
 
-/** Read by the page alone: a frame's title, long lines wrapped. */
-const DISPLAY = ['title', 'wrap'];
+/** Read by the page alone: a frame's title, long lines wrapped, the recorded output open. */
+const DISPLAY = ['title', 'wrap', 'output'];
 
 type Form = 'place' | 'ids' | 'duration' | 'words' | 'id' | 'flag' | 'flag or id' | 'conditions';
 export const FORMS: Record<string, { form: Form; kinds: readonly StepKind[] }> = {

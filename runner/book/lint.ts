@@ -10,6 +10,7 @@ import { type Book, readBook } from './compile.ts';
 import { type Finding, sortFindings } from './finding.ts';
 import { type GlossaryTerm, readGlossary, termId } from './glossary.ts';
 import { hookFindings } from './hooks.ts';
+import { placeNotes } from './notes.ts';
 import { pagesOf } from './outline.ts';
 import { isRead } from './parse.ts';
 import { blackBox } from './rules/black-box.ts';
@@ -80,7 +81,7 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
       ...book.findings,
       ...all
         .filter(({ parsed }) => isRead(parsed))
-        .flatMap(chapter => chapterRules.flatMap(rule => rule(chapter))),
+        .flatMap(chapter => [...chapterRules.flatMap(rule => rule(chapter)), ...placeNotes(chapter).findings]),
       ...texts.flatMap(text => textRules.flatMap(rule => rule(text))),
       ...linted.flatMap(({ findings }) => findings),
       ...turnFindings(book.manifest),

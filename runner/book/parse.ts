@@ -46,6 +46,22 @@ export interface Term {
   place: Place;
 }
 
+/** `<Notes of="ID">` around a list. */
+export interface NoteList {
+  of: string;
+  place: Place;
+  /** Missing if the element holds anything but one list. */
+  items?: NoteItem[];
+}
+
+export interface NoteItem {
+  /** The code span with which the item begins. */
+  anchor?: string;
+  /** The item without that span. */
+  content: MdastNode[];
+  place: Place;
+}
+
 export interface ParsedChapter {
   file: string;
   /** As on disk. */
@@ -57,6 +73,7 @@ export interface ParsedChapter {
   headings: Heading[];
   links: Link[];
   terms: Term[];
+  notes: NoteList[];
   /** Ids that the page has beside its headings', from elements written in it. */
   ids: string[];
   findings: Finding[];
@@ -82,6 +99,7 @@ export function parseChapter(source: string, file: string): ParsedChapter {
     headings: [],
     links: [],
     terms: [],
+    notes: [],
     ids: [],
     findings: [],
   };
@@ -177,11 +195,27 @@ function attributeOf(node: Element, name: string): string | undefined {
 function readElement(node: Element, chapter: ParsedChapter): void {
   const place = placeOf(node as Node, chapter.file);
   if (node.name === 'Term') chapter.terms.push({ name: attributeOf(node, 'of') ?? textOf(node), place });
+  if (node.name === 'Notes') chapter.notes.push(toNoteList(node, chapter.file));
   for (const attribute of node.attributes) {
     if (attribute.type !== 'mdxJsxAttribute' || typeof attribute.value !== 'string') continue;
     if (attribute.name === 'href') chapter.links.push({ url: attribute.value, place });
     if (attribute.name === 'id') chapter.ids.push(attribute.value);
   }
+}
+
+function toNoteList(node: Element, file: string): NoteList {
+  const notes = { of: attributeOf(node, 'of') ?? '', place: placeOf(node as Node, file) };
+  const [list, ...more] = node.children;
+  if (list?.type !== 'list' || more.length > 0) return notes;
+  return { ...notes, items: list.children.map(item => toNoteItem(item as Node, file)) };
+}
+
+function toNoteItem(item: Node, file: string): NoteItem {
+  const place = placeOf(item, file);
+  const [first, ...rest] = item.children ?? [];
+  const [anchor, ...words] = first?.type === 'paragraph' ? first.children : [];
+  if (anchor?.type !== 'inlineCode') return { content: item.children ?? [], place };
+  return { anchor: anchor.value, content: [{ type: 'paragraph', children: words }, ...rest], place };
 }
 
 function placeOf(node: Node, file: string): Place {

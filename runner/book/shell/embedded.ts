@@ -6,8 +6,8 @@ import { parseShell } from './parse.ts';
 import { programOf } from './program.ts';
 import { type Command, commandsOf, type Word } from './tree.ts';
 
-/** `settings` is any other file: lines of words, with comments after `#`. */
-export type Language = 'bash' | 'sh' | 'python' | 'yaml' | 'json' | 'toml' | 'ini' | 'nftables' | 'settings';
+/** `settings` is any other file: a unit, or lines of words, with comments after `#`. */
+export type Language = 'bash' | 'sh' | 'python' | 'yaml' | 'json' | 'toml' | 'nftables' | 'settings';
 
 export interface Embedded {
   language: Language;
@@ -41,7 +41,6 @@ const BY_WORD: [RegExp, Language][] = [
 const BY_CONTENT: [RegExp, Language][] = [
   [/^apiVersion:/m, 'yaml'],
   [/^\s*\{\s*"/, 'json'],
-  [/^\[[\w. -]+\]$|^[A-Z_]+=/m, 'ini'],
 ];
 
 /** In the order of the text. One that lies within another isn't listed. */

@@ -8,15 +8,20 @@ export type InnerProgram = Traced & ProgramKind;
 const SHELL_VALUE = '$KFS_VALUE';
 
 export function innerPrograms(text: string): InnerProgram[] {
-  return embeddedIn(text).flatMap(embedded => {
+  const whole = embeddedIn(text).flatMap((embedded): InnerProgram[] => {
     const { language, exitsOnError = false } = embedded;
-    if (language === 'yaml') return containerCommands(received(embedded, SHELL_VALUE));
     if (language !== 'bash' && language !== 'sh' && language !== 'python') return [];
     return [{ language, exitsOnError, ...received(embedded, language === 'python' ? '0' : SHELL_VALUE) }];
   });
+  return [...whole, ...containerCommandsIn(text)];
 }
 
-/** The programs in lists such as `command: [sh, -c, …]`. */
+/** The programs in a step's YAML, in lists such as `command: [sh, -c, …]`. */
+export const containerCommandsIn = (text: string): InnerProgram[] =>
+  embeddedIn(text)
+    .filter(({ language }) => language === 'yaml')
+    .flatMap(embedded => containerCommands(received(embedded, SHELL_VALUE)));
+
 function containerCommands(yaml: Traced): InnerProgram[] {
   const programs: InnerProgram[] = [];
   for (const document of parseAllDocuments(yaml.text))

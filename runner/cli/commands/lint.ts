@@ -17,7 +17,7 @@ It checks:
   the programs shellcheck and pyflakes3 for the programs inside steps
   the content  secrets that a step would print, files not written in the book's
                usual form, scripts that the page doesn't show
-  the text     links, anchors, headings, title and description
+  the text     links, anchors, notes, headings, title and description
 
 Exit codes:
   0    there are no problems

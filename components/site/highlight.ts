@@ -1,0 +1,78 @@
+/**
+ * Syntax colors. Shell text is colored in layers: first as a whole, then each file or program inside it in its own
+ * language. What the step's shell expands in a here-document keeps the shell's colors.
+ */
+import {
+  ExpressiveCodeBlock,
+  type ExpressiveCodeHookContext,
+  type ExpressiveCodePlugin,
+  InlineStyleAnnotation,
+  pluginShiki,
+} from '@astrojs/starlight/expressive-code';
+import { embeddedIn, type Language, received, type Traced } from '../../runner/book/shell/embedded.ts';
+import { containerCommandsIn } from '../../runner/book/shell/inner-programs.ts';
+import { grammars } from './grammars.ts';
+
+/** Under the shell's usual names, Expressive Code takes `<<EOF … >` for a placeholder and hides it from Shiki. */
+const SHELL = 'shell-text';
+
+const shiki = pluginShiki({ langs: grammars, langAlias: { [SHELL]: 'shellscript' } });
+
+export const highlight: ExpressiveCodePlugin = {
+  name: 'highlight',
+  hooks: {
+    async performSyntaxAnalysis(context) {
+      const { codeBlock } = context;
+      if (codeBlock.language !== 'sh') return shiki.hooks?.performSyntaxAnalysis?.(context);
+      const canvas: Canvas = context.styleVariants.map(() => []);
+      for (const layer of layersOf(codeBlock.code)) await paint(canvas, layer, context);
+      annotate(codeBlock, canvas);
+    },
+  },
+};
+
+type Layer = Traced & { language: Language };
+
+/** For each theme, the style of each character of the block. */
+type Canvas = (InlineStyleAnnotation | undefined)[][];
+
+const layersOf = (text: string): Layer[] => [
+  { language: 'bash', text, origins: Array.from({ length: text.length }, (_, at) => at) },
+  ...embeddedIn(text).map(embedded => ({ language: embedded.language, ...received(embedded, '') })),
+  ...containerCommandsIn(text),
+];
+
+async function paint(canvas: Canvas, layer: Layer, context: ExpressiveCodeHookContext): Promise<void> {
+  const language = layer.language === 'sh' || layer.language === 'bash' ? SHELL : layer.language;
+  const codeBlock = new ExpressiveCodeBlock({ code: layer.text, language });
+  await shiki.hooks?.performSyntaxAnalysis?.({ ...context, codeBlock });
+  let start = 0;
+  for (const line of codeBlock.getLines()) {
+    // A block drops blank lines at its beginning, and spaces at the end of each line.
+    start = layer.text.indexOf(line.text, start);
+    for (const style of line.getAnnotations()) {
+      if (!(style instanceof InlineStyleAnnotation) || !style.inlineRange) continue;
+      const { columnStart, columnEnd } = style.inlineRange;
+      const styles = canvas[style.styleVariantIndex ?? 0] ?? [];
+      for (const at of layer.origins.slice(start + columnStart, start + columnEnd)) styles[at] = style;
+    }
+    start += line.text.length;
+  }
+}
+
+/** One annotation for each run of characters that have the same style. */
+function annotate(codeBlock: ExpressiveCodeBlock, canvas: Canvas): void {
+  let start = 0;
+  for (const line of codeBlock.getLines()) {
+    const { length } = line.text;
+    for (const styles of canvas)
+      for (let columnStart = 0, columnEnd = 1; columnStart < length; columnEnd++) {
+        const style = styles[start + columnStart];
+        if (columnEnd < length && styles[start + columnEnd] === style) continue;
+        if (style)
+          line.addAnnotation(new InlineStyleAnnotation({ ...style, inlineRange: { columnStart, columnEnd } }));
+        columnStart = columnEnd;
+      }
+    start += length + 1;
+  }
+}

@@ -69,9 +69,18 @@ export default defineConfig({
       disable404Route: hasPage('404.mdx'),
       markdown: { processedDirs: [site.docs] },
       sidebar: sidebarOf(outline, hasPage('outline.mdx')),
-      customCss: ['fonts', 'tokens', 'prose', 'frame', 'step', 'listing', 'term', 'picture', 'cover', 'print'].map(
-        name => `./styles/${name}.css`,
-      ),
+      customCss: [
+        'fonts',
+        'tokens',
+        'prose',
+        'frame',
+        'step',
+        'listing',
+        'term',
+        'picture',
+        'cover',
+        'print',
+      ].map(name => `./styles/${name}.css`),
       components: Object.fromEntries(
         ['Head', 'Header', 'PageTitle', 'Sidebar', 'Footer'].map(name => [name, override(name)]),
       ),

@@ -42,7 +42,8 @@ for (const width of [1440, 360])
         const edge = step.getBoundingClientRect().right;
         const button = step.querySelector('.copy button')!.getBoundingClientRect();
         const words = [...step.querySelector('pre')!.querySelectorAll('.code span')];
-        const isHidden = ({ right, top }: DOMRect) => right > edge || (right > button.left && top < button.bottom);
+        const isHidden = ({ right, top }: DOMRect) =>
+          right > edge || (right > button.left && top < button.bottom);
         return words
           .filter(word => word.textContent.trim() && [...word.getClientRects()].some(isHidden))
           .map(word => word.textContent);

@@ -83,13 +83,7 @@ export class KfsStep extends HTMLElement {
 
   #build(): void {
     this.#more.append(this.#fold, this.#all, this.#here);
-    const controls = h(
-      'div',
-      { class: 'kfs-controls not-content' },
-      this.#list,
-      this.#notice,
-      this.#more,
-    );
+    const controls = h('div', { class: 'kfs-controls not-content' }, this.#list, this.#notice, this.#more);
     controls.append(this.#output.element, this.#verdict);
     const figure = this.querySelector(':scope > :is(.kfs-listing, .expressive-code, figure, pre)');
     if (figure) figure.after(controls, this.#values.element);

@@ -146,7 +146,10 @@ test('the output of a read-only step is open, and that of another step on reques
     .join('\n');
   const { steps } = compileChapter(source, 'c.mdx');
   assert.equal(steps[1]!.digest, steps[2]!.digest);
-  const entries = steps.map(({ id, digest }) => [id, { digest, durationMs: 1, subject: 'm1', output: 'root' }]);
+  const entries = steps.map(({ id, digest }) => [
+    id,
+    { digest, durationMs: 1, subject: 'm1', output: 'root' },
+  ]);
   const file = join(book, 'content', 'record.json');
   writeFileSync(file, JSON.stringify({ format: 1, steps: Object.fromEntries(entries) }));
   const folds = render(source).match(/<details class="kfs-output"[^>]*>/g);

@@ -22,7 +22,8 @@ const MOST_TICKS = 6;
 
 /** Round numbers of seconds, from 0 to the first one that isn't less than `longest`. */
 export function ticksUpTo(longest: number): number[] {
-  const step = STEPS.find(each => longest <= each * MOST_TICKS) ?? Math.ceil(longest / MOST_TICKS / 600) * 600;
+  const step =
+    STEPS.find(each => longest <= each * MOST_TICKS) ?? Math.ceil(longest / MOST_TICKS / 600) * 600;
   return Array.from({ length: Math.max(1, Math.ceil(longest / step)) + 1 }, (_, index) => index * step);
 }
 

@@ -39,7 +39,8 @@ test('each here-document has the colors of its own language, and the shell goes 
 });
 
 test("the shell's variables keep their color, and a container's command is shell again", async () => {
-  const yaml = 'apiVersion: v1\nname: web-$KFS_MACHINE\ncommand:\n  - sh\n  - -c\n  - |\n    while true; do :; done';
+  const yaml =
+    'apiVersion: v1\nname: web-$KFS_MACHINE\ncommand:\n  - sh\n  - -c\n  - |\n    while true; do :; done';
   assert.deepEqual(
     await colors(`kubectl apply -f - <<EOF\n${yaml}\nEOF`, ['apiVersion', 'web-', 'KFS_MACHINE', 'while']),
     ['variable', 'string', 'variable', 'keyword'],

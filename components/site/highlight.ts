@@ -70,7 +70,9 @@ function annotate(codeBlock: ExpressiveCodeBlock, canvas: Canvas): void {
         const style = styles[start + columnStart];
         if (columnEnd < length && styles[start + columnEnd] === style) continue;
         if (style)
-          line.addAnnotation(new InlineStyleAnnotation({ ...style, inlineRange: { columnStart, columnEnd } }));
+          line.addAnnotation(
+            new InlineStyleAnnotation({ ...style, inlineRange: { columnStart, columnEnd } }),
+          );
         columnStart = columnEnd;
       }
     start += length + 1;

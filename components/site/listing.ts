@@ -1,6 +1,12 @@
 /** The lines of a code block, prepared for `styles/listing.css`: files within a step, long lines, and room for notes. */
 import type { ExpressiveCodePlugin } from '@astrojs/starlight/expressive-code';
-import { addClassName, type Element, type ElementContent, h, select } from '@astrojs/starlight/expressive-code/hast';
+import {
+  addClassName,
+  type Element,
+  type ElementContent,
+  h,
+  select,
+} from '@astrojs/starlight/expressive-code/hast';
 import { embeddedIn } from '../../runner/book/shell/embedded.ts';
 import { lineOf } from '../../runner/book/shell/tree.ts';
 

@@ -81,7 +81,10 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
       ...book.findings,
       ...all
         .filter(({ parsed }) => isRead(parsed))
-        .flatMap(chapter => [...chapterRules.flatMap(rule => rule(chapter)), ...placeNotes(chapter).findings]),
+        .flatMap(chapter => [
+          ...chapterRules.flatMap(rule => rule(chapter)),
+          ...placeNotes(chapter).findings,
+        ]),
       ...texts.flatMap(text => textRules.flatMap(rule => rule(text))),
       ...linted.flatMap(({ findings }) => findings),
       ...turnFindings(book.manifest),

@@ -25,12 +25,20 @@ const LEADS = /^\s*(?:#(?!!)|apiVersion:)/;
 export function placeNotes({ parsed, steps }: { parsed: ParsedChapter; steps: Step[] }): PlacedNotes {
   const placed: PlacedNotes = { notes: new Map(), findings: [] };
   const refuse = (place: Finding['place'], what: string, mend: string): void => {
-    placed.findings.push({ place, rule: 'note', what, why: 'a note appears above one line of its step', mend });
+    placed.findings.push({
+      place,
+      rule: 'note',
+      what,
+      why: 'a note appears above one line of its step',
+      mend,
+    });
   };
   for (const { of, place, items } of parsed.notes) {
     const step = steps.find(({ id }) => id === of);
-    if (!step) refuse(place, `this page has no step \`${of}\``, 'write <Notes of="ID"> on the page of the step');
-    else if (!items) refuse(place, `the notes of \`${of}\` aren't one list`, 'write a list between blank lines');
+    if (!step)
+      refuse(place, `this page has no step \`${of}\``, 'write <Notes of="ID"> on the page of the step');
+    else if (!items)
+      refuse(place, `the notes of \`${of}\` aren't one list`, 'write a list between blank lines');
     else {
       const notes = placed.notes.get(of) ?? [];
       for (const item of items) {

@@ -3,7 +3,7 @@ import { appendFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Lab } from '../../lab/lab.ts';
 import type { Step } from '../../runner/book/manifest.ts';
-import { type HandsAction, handsAction } from '../../runner/run/hands-action.ts';
+import { type HandsAction, handsAction, secondsAway } from '../../runner/run/hands-action.ts';
 import { hostOf } from '../../runner/run/subjects.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { commands } from './page.ts';
@@ -17,7 +17,11 @@ const PATIENCE_MS = 2000;
 const FAILURES: Partial<Record<HandsAction, string>> = {
   cut: 'Pull the plug',
   unplug: 'Pull the cable',
+  flap: 'Pull the cable',
   freeze: 'Freeze',
+  switch: 'Restart the switch',
+  blackout: 'Pull all plugs',
+  'cut-others': 'Pull the other plugs',
 };
 
 export class Reader {
@@ -81,7 +85,7 @@ export class Reader {
       await new Lab(statePaths(this.#state).lab).waitForOff(machine, MACHINE_LIMIT_MS);
       await terminal.type(commands('After the installation', machine));
     } else if (title) {
-      const seconds = /count to ten/i.test(step.text) ? '10' : '60';
+      const seconds = secondsAway(step.text) ?? 60;
       await terminal.type(commands(title, machine).replace('sleep 60', `sleep ${seconds}`));
     } else throw new Error(`the page has no commands for \`${step.id}\``);
     this.#close(`${machine} ${machine}`);

@@ -6,7 +6,7 @@ import { KfsError } from '../../base/errors.ts';
 import { Lab } from '../../lab/lab.ts';
 import { machinePaths } from '../../lab/paths.ts';
 import type { PlannedMachine } from '../plan/plan.ts';
-import { type HandsAction, handsAction } from '../run/hands-action.ts';
+import { type HandsAction, handsAction, secondsAway } from '../run/hands-action.ts';
 import type { PowerDriver } from '../run/power.ts';
 import type { StatePaths } from '../state.ts';
 
@@ -15,8 +15,10 @@ export const stickFile = (paths: StatePaths): string => join(paths.root, 'os', '
 
 const INSTALL_LIMIT_MS = 15 * 60_000;
 const ANSWER_LIMIT_MS = 5 * 60_000;
-/** So long a machine is cut off or frozen: the others must have done without it by then. */
-const AWAY_MS = 60_000;
+/** How long a machine is cut off or frozen if the step doesn't say. */
+const AWAY_S = 60;
+/** Switches don't bring up all their ports at once. */
+const LAST_PORT_MS = 30_000;
 
 /** For `createRunner({ power })`: a driver for the machines whose plan says `power: lab`. */
 export function labPower(paths: StatePaths): (machine: PlannedMachine) => PowerDriver | null {
@@ -37,9 +39,10 @@ export function labPower(paths: StatePaths): (machine: PlannedMachine) => PowerD
           next: 'begin its first line with an action such as "# cut:"',
         });
       }
+      const affected = await affectedBy(action, machine, lab);
       if (action === 'install') await withStick(() => install(lab, machine, stickFile(paths)));
-      else await act(lab, machine, action, step.text);
-      if (action !== 'power-off') await lab.waitForSsh(machine, ANSWER_LIMIT_MS);
+      else await act(lab, affected, action, secondsAway(step.text));
+      if (action !== 'power-off') for (const name of affected) await lab.waitForSsh(name, ANSWER_LIMIT_MS);
     },
     // A disk is a sparse file: what was never written has no blocks.
     isBlank: async machine => (await stat(machinePaths(lab.paths, machine).disk(0))).blocks === 0,
@@ -60,26 +63,38 @@ async function install(lab: Lab, machine: string, stick: string): Promise<void> 
   await lab.power(machine, 'on');
 }
 
-/** What was taken from a machine is given back too, else nothing could be checked. */
+/** A machine that is off, such as one that waits for its installation, stays as it is. */
+async function affectedBy(action: HandsAction, machine: string, lab: Lab): Promise<string[]> {
+  if (action !== 'switch' && action !== 'blackout' && action !== 'cut-others') return [machine];
+  const running = (await lab.status()).machines.filter(({ power }) => power === 'on').map(({ name }) => name);
+  return action === 'cut-others' ? running.filter(name => name !== machine) : running;
+}
+
+/** What was taken from the machines is given back too, else nothing could be checked. */
 async function act(
   lab: Lab,
-  machine: string,
+  machines: string[],
   action: Exclude<HandsAction, 'install'>,
-  text: string,
+  seconds: number | undefined,
 ): Promise<void> {
-  if (action === 'power-off') return lab.power(machine, 'off');
-  if (action === 'unplug') {
-    await lab.cable(machine, false);
-    await sleep(AWAY_MS);
-    return lab.cable(machine, true);
+  const each = async (work: (machine: string) => Promise<void>, names = machines) =>
+    void (await Promise.all(names.map(work)));
+  const wait = () => sleep((seconds ?? AWAY_S) * 1000);
+  if (action === 'power-off') return each(name => lab.power(name, 'off'));
+  if (action === 'unplug' || action === 'flap' || action === 'switch') {
+    await each(name => lab.cable(name, false));
+    await wait();
+    await each(name => lab.cable(name, true), machines.slice(0, -1));
+    if (machines.length > 1) await sleep(LAST_PORT_MS);
+    return each(name => lab.cable(name, true), machines.slice(-1));
   }
   if (action === 'freeze') {
-    await lab.power(machine, 'freeze');
-    await sleep(AWAY_MS);
-    return lab.power(machine, 'thaw');
+    await each(name => lab.power(name, 'freeze'));
+    await wait();
+    return each(name => lab.power(name, 'thaw'));
   }
-  if (action === 'cut' || action === 'reset') await lab.power(machine, 'cut');
-  // After a short cut, one machine starts again; a longer one gives the others time to take over.
-  if (/count to sixty/i.test(text)) await sleep(AWAY_MS);
-  await lab.power(machine, 'on');
+  if (action !== 'power-on') await each(name => lab.power(name, 'cut'));
+  // A short wait only drains a real power supply. A long one gives the others time to take over.
+  if ((seconds ?? 0) >= AWAY_S) await wait();
+  await each(name => lab.power(name, 'on'));
 }

@@ -3,9 +3,20 @@
 # `ends` says what holds when the chapter is done; the outline page shows it.
 title: Kubernetes From Scratch
 # The steps that commands run: `kfs install` for a new machine's config, and `kfs plan remove`.
+# After the step `examples`, the runner skips all steps that are marked `example`.
 hooks:
   config: os-config
   remove: scale-gone
+  examples: proof-examples-remove
+# Steps of earlier editions, each with the step that replaces it.
+retired:
+  control-first-again: base-inside
+  scale-failover: scale-defaults-control
+  scale-connections: scale-defaults-machines
+  scale-monitor-silence: scale-defaults-machines
+  scale-mds-watch: scale-defaults-machines
+  scale-mds-journal: scale-defaults-cluster
+  scale-block-silence: scale-defaults-cluster
 parts:
   - slug: before
     title: Before you start
@@ -140,6 +151,9 @@ parts:
           - slug: storage-rights
             title: Who may change the images
             ends: The key of a node can’t change an image.
+          - slug: storage-one-writer
+            title: One writer
+            ends: Only one machine at a time gets a volume with the mode ReadWriteOnce.
       - slug: proof
         title: Proof
         ends: Everything works again after a power failure.
@@ -150,6 +164,12 @@ parts:
           - slug: proof-recovery
             title: Recovery
             ends: Everything recovers after a power failure.
+          - slug: proof-first-week
+            title: The first week
+            ends: Ordinary programs run, and you know the cure for each refusal.
+          - slug: proof-examples
+            title: Remove the examples
+            ends: You know how to remove everything that only served the lessons.
   - slug: many-machines
     title: Many machines
     chapters:
@@ -164,11 +184,11 @@ parts:
             title: Three copies
             ends: Ceph has three copies of your data.
           - slug: scale-out-files
-            title: Files without waiting
-            ends: The shared file system no longer waits long for a failed machine.
+            title: How long to wait
+            ends: You know how long each part waits for a failed machine, and why.
           - slug: scale-out-pods
             title: Pods everywhere
-            ends: Pods of a failed machine soon start again elsewhere.
+            ends: Pods that can bear it soon leave a failed machine.
           - slug: scale-out-volumes
             title: Volumes that follow
             ends: A pod has moved to another machine with its block device.
@@ -178,6 +198,9 @@ parts:
           - slug: scale-out-drills
             title: Switch one off
             ends: Each machine has failed once, and no data was lost.
+          - slug: scale-out-household
+            title: The faults of a household
+            ends: The switch has restarted and the house has lost its power, and no data was lost.
           - slug: scale-out-fourth
             title: A fourth machine
             ends: A fourth machine runs pods and stores data.

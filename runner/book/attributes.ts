@@ -43,6 +43,7 @@ export const FORMS: Record<string, { form: Form; kinds: readonly StepKind[] }> =
   restarts: { form: 'ids', kinds: ['step', 'event', 'show'] },
   drill: { form: 'flag', kinds: KINDS },
   lesson: { form: 'flag', kinds: ['event', 'show'] },
+  example: { form: 'flag', kinds: KINDS },
   allmachines: { form: 'flag', kinds: ['gate'] },
   byhand: { form: 'flag', kinds: ['step'] },
 };

@@ -99,6 +99,7 @@ function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
     ),
     steps,
     hooks: hooksOf(outline.hooks, steps),
+    ...(outline.retired && { retired: outline.retired }),
     health: healthTestsIn(compiled),
     digest: digest.digest('hex'),
   };

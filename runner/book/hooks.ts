@@ -9,11 +9,12 @@ export interface WrittenHooks {
 }
 
 /** Released editions have no `hooks`, and `--book` must still open them. */
-const RELEASED: Required<Hooks> = { config: 'os-config', remove: 'scale-gone' };
+const RELEASED: Hooks = { config: 'os-config', remove: 'scale-gone' };
+const NAMES: string[] = ['config', 'remove', 'examples'] satisfies (keyof Hooks)[];
 
 export function hooksOf(written: WrittenHooks | undefined, steps: readonly Step[]): Hooks {
   const valid = Object.entries(written?.steps ?? RELEASED).filter(
-    ([name, id]) => Object.hasOwn(RELEASED, name) && steps.some(step => step.id === id),
+    ([name, id]) => NAMES.includes(name) && steps.some(step => step.id === id),
   );
   return Object.fromEntries(valid);
 }
@@ -25,10 +26,10 @@ export function hookFindings(written: WrittenHooks | undefined, valid: Hooks): F
     .map(([name, id]) => ({
       place: written.place,
       rule: 'hooks',
-      what: Object.hasOwn(RELEASED, name)
+      what: NAMES.includes(name)
         ? `the hook \`${name}\` names \`${id}\`, which is no step`
         : `there is no hook \`${name}\``,
       why: "the command that needs the step wouldn't find it",
-      mend: `name a step of this book for ${Object.keys(RELEASED).join(' or ')}`,
+      mend: `name a step of this book for ${NAMES.join(' or ')}`,
     }));
 }

@@ -68,6 +68,8 @@ export interface Step {
   drill?: boolean;
   /** Only teaches. A machine that joins is complete without it. */
   lesson?: boolean;
+  /** Creates or uses one of the book's examples, so it's skipped once the reader has removed them. */
+  example?: boolean;
   /** A gate that passes only when every machine of the plan is there. */
   allMachines?: boolean;
   /** Prepares what a person does next (a step with `hands`); nothing else stands on it. */
@@ -116,6 +118,8 @@ export interface Hooks {
   config?: string;
   /** Takes the machines that the plan no longer has out of the cluster. */
   remove?: string;
+  /** Removes the examples. It has an alternative that keeps them. */
+  examples?: string;
 }
 
 /** Tells whether services on which other machines depend are well. It passes on a machine that doesn't run them yet. */
@@ -130,6 +134,8 @@ export interface Manifest {
   /** All steps, in reading order of the book. */
   steps: Step[];
   hooks: Hooks;
+  /** The ids of earlier editions' steps, each with the step that replaces it. */
+  retired?: Record<string, string>;
   health: HealthTest[];
   /** sha256 hex over every step's digest and the order. */
   digest: string;

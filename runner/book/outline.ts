@@ -27,6 +27,7 @@ export interface Outline {
   /** Files that are pages of the site but no chapters: the start page, 404 and, with a book.yaml, all at the root. */
   pages: string[];
   hooks?: WrittenHooks;
+  retired?: Record<string, string>;
   findings: Finding[];
 }
 
@@ -37,6 +38,7 @@ interface WrittenPage {
 interface Written {
   title?: string;
   hooks?: WrittenHooks['steps'];
+  retired?: Record<string, string>;
   parts?: (WrittenPage & { numbered?: boolean; chapters?: (WrittenPage & { pages?: WrittenPage[] })[] })[];
 }
 
@@ -63,6 +65,7 @@ export function outlineFromYaml(yaml: string, file: string, files: readonly stri
   return {
     title: written.title ?? '',
     ...(written.hooks && { hooks: { steps: written.hooks, place: { file, line, column: 1 } } }),
+    ...(written.retired && { retired: written.retired }),
     parts,
     pages: others.filter(path => !path.includes('/')),
     findings: others.filter(path => path.includes('/')).map(path => unlisted(path, file)),

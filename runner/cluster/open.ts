@@ -3,6 +3,7 @@
 import { KfsError } from '../../base/errors.ts';
 import type { Manifest } from '../book/manifest.ts';
 import { namesIn } from '../book/named.ts';
+import { refuseRetired } from '../book/retired.ts';
 import { isServed } from '../control/socket.ts';
 import { namesNear } from '../near.ts';
 import { loadPlanIfAny } from '../plan/load.ts';
@@ -59,6 +60,7 @@ export function assertKnown(manifest: Manifest, what: string[]): void {
   const known = namesIn(manifest);
   const unknown = what.find(name => !known.includes(name));
   if (unknown === undefined) return;
+  refuseRetired(manifest, unknown);
   const near = namesNear(unknown, known);
   throw new KfsError('step-unknown', `the book has no step, page, chapter, or part named ${unknown}`, {
     next: near.length > 0 ? `did you mean ${near.join(', ')}?` : '`kfs status` lists all steps',

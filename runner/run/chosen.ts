@@ -3,6 +3,7 @@
 import { KfsError } from '../../base/errors.ts';
 import type { Manifest, Step } from '../book/manifest.ts';
 import { isNamed } from '../book/named.ts';
+import { refuseRetired } from '../book/retired.ts';
 import type { Selection } from './runner.ts';
 
 /** In the book's order. Throws step-unknown for a name that the book does not have. */
@@ -30,6 +31,7 @@ function spanOf(manifest: Manifest, name: string): Span {
   const { steps, parts } = manifest;
   const at = steps.findIndex(({ id }) => id === name);
   if (at >= 0) return { first: at, next: at + 1 };
+  refuseRetired(manifest, name);
   const pages = manifest.chapters.flatMap(({ slug: chapter, part, pages }) =>
     pages.map(({ slug }) => ({ slug, chapter, part })),
   );

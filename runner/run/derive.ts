@@ -29,6 +29,7 @@ export interface Sources {
 }
 
 export const ONLY_IN_LAB = "this drill can't be done on a real machine";
+const WITHOUT_EXAMPLES = 'you have removed the examples';
 
 /** Derives lazily and remembers; make a new one after each event. */
 export class Cells {
@@ -57,6 +58,22 @@ export class Cells {
       ...(folded.provenAt !== undefined && { provenAt: folded.provenAt }),
       ...(folded.durationMs !== undefined && { durationMs: folded.durationMs }),
     };
+  }
+
+  /** Why the step is left out everywhere; undefined if it isn't. */
+  skipped(step: Step): string | undefined {
+    if (this.#sources.book.skips(step)) return ONLY_IN_LAB;
+    return step.example && this.#areExamplesRemoved() ? WITHOUT_EXAMPLES : undefined;
+  }
+
+  /** Of the step that removes them and its alternative, the one that ran last counts. */
+  #areExamplesRemoved(): boolean {
+    const { book } = this.#sources;
+    const removal = book.step(book.manifest.hooks.examples ?? '');
+    if (!removal) return false;
+    const ranAt = ({ id }: Step) =>
+      this.folded({ step: id, subject: 'workstation' }).versions.findLast(({ ran }) => ran)?.seq ?? -1;
+    return ranAt(removal) >= Math.max(0, ...book.alternatives(removal).map(ranAt));
   }
 
   /** The present values of the variables that a step uses. */
@@ -116,7 +133,7 @@ export class Cells {
     const again = latest(this.folded({ step: step.id, subject })) !== undefined;
     const setsUpOne = subject !== 'workstation' && step.kind !== 'event';
     return needsOf(book, step, subject).flatMap(need => {
-      if (book.skips(need.step)) return [];
+      if (this.skipped(need.step)) return [];
       const ways = again ? need.ways.map(way => this.#withoutNewcomers(way)) : need.ways;
       const onceIsEnough = setsUpOne && !need.explicit && need.step.allMachines;
       const isProven = (ref: CellRef) =>
@@ -152,7 +169,8 @@ export class Cells {
         reason: current.started.mode === 'check' ? 'the check is running' : 'running',
       };
     }
-    if (this.#sources.book.skips(step)) return { status: 'skipped', reason: ONLY_IN_LAB };
+    const skipped = this.skipped(step);
+    if (skipped) return { status: 'skipped', reason: skipped };
     if (settled === 'done') {
       const stale = this.stale({ step: step.id, subject });
       return stale === undefined ? { status: 'done', reason } : { status: 'stale', reason: stale };
@@ -217,8 +235,10 @@ export class Cells {
   /** The needs that its result stands on. The stick is only a tool: a machine that runs doesn't depend on it. */
   #basis(step: Step, subject: string): Need[] {
     return needsOf(this.#sources.book, step, subject).filter(
-      ({ step: { kind, byHand }, explicit }) =>
-        !byHand && (kind === 'step' || (explicit && kind === 'event')),
+      ({ step: needed, explicit }) =>
+        !needed.byHand &&
+        !this.skipped(needed) &&
+        (needed.kind === 'step' || (explicit && needed.kind === 'event')),
     );
   }
 

@@ -110,7 +110,7 @@ test('a blank first machine joins the others, without the experiments, and waits
   const at = cluster(await compileBook(CHECKOUT), three, three, [], [blank], { n1: 'former' });
   const refs = joining(at, ['n1']).cells;
   const cells = told(refs);
-  for (const step of ['etcd-first-again', 'ceph-first-again', 'control-first-again', 'storage-block-image'])
+  for (const step of ['etcd-first-again', 'ceph-first-again', 'storage-block-image'])
     assert.ok(cells.includes(`${step} n1`), step);
   for (const step of ['node-reboot', 'storage-more-by-hand']) assert.ok(!cells.includes(`${step} n1`), step);
   const needed = told(refs.flatMap(({ step, subject }) => at.cells().unproven(at.book.step(step)!, subject)));

@@ -8,7 +8,6 @@ import { ofLab } from '../plan/plan.ts';
 import type { ActiveRun, Verdict } from './active-run.ts';
 import { refusal } from './conclude.ts';
 import type { Core } from './core.ts';
-import { ONLY_IN_LAB } from './derive.ts';
 import { follow, start, unheard, verdictOf } from './execute.ts';
 import { flushSubject } from './flush.ts';
 import { waitForHands } from './hands.ts';
@@ -35,7 +34,8 @@ const STOPPED: Verdict = { outcome: 'stopped', reason: 'you stopped the step' };
 /** A new run, from its beginning. */
 export async function work(core: Core, active: ActiveRun, asked: Asked): Promise<Verdict> {
   const { step, fields } = active;
-  if (core.book.skips(step)) return { outcome: 'refused', reason: ONLY_IN_LAB };
+  const skipped = core.cells().skipped(step);
+  if (skipped) return { outcome: 'refused', reason: skipped };
   if (step.kind === 'gate') return gate(core, active);
   if (fields.mode === 'check') return recheck(core, active);
   const rehearsal = refuseRehearsal(core, active);

@@ -17,7 +17,7 @@ export interface Planned {
 /** Throws step-unknown for a name that the book does not have. */
 export function expand(book: Book, cells: Cells, selection: Selection): Planned[] {
   const steps = chosenSteps(book.manifest, selection).filter(
-    step => !book.skips(step) && !isUnaskedDrill(step, book.plan, selection),
+    step => !cells.skipped(step) && !isUnaskedDrill(step, book.plan, selection),
   );
   const named = new Set(selection.what);
   const outdated = selection.stale ? staleAndNew(book, cells) : undefined;
@@ -52,7 +52,9 @@ export function leftOut(book: Book, cells: Cells, selection: Selection): string 
     step => step.drill && book.subjects(step.id).some(subject => isOpen(step, subject)),
   );
   const isUnasked = (step: Step) => isUnaskedDrill(step, book.plan, selection);
-  const pages = new Set(drills.filter(step => isUnasked(step) && !book.skips(step)).map(({ page }) => page));
+  const pages = new Set(
+    drills.filter(step => isUnasked(step) && !cells.skipped(step)).map(({ page }) => page),
+  );
   const skipped = drills.filter(step => !isUnasked(step) && book.skips(step)).map(({ id }) => id);
   return [
     pages.size > 0 &&

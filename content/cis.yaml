@@ -792,7 +792,7 @@ sections:
         on: workstation
         steps: [node-kubelet-config]
         show: |
-          kubelets '.podPidsLimit' | every '^1024$'
+          kubelets '.podPidsLimit' | every '^8192$'
       - id: 4.2.14
         asks: Containers' system calls are filtered, unless a pod says otherwise (seccomp).
         on: workstation

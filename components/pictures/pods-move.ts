@@ -9,12 +9,12 @@ export const podsMove = sequence({
       from: 'failed machine',
       to: 'controller manager',
       label: 'no lease',
-      text: 'The kubelet no longer renews its lease. After 18 seconds, the controller manager marks the node as not ready.',
+      text: 'The kubelet no longer renews its lease. After 50 seconds, the controller manager marks the node as not ready.',
     },
     {
       at: 'controller manager',
       label: 'delete',
-      text: 'The controller manager deletes the pods of that node at once, and creates new ones.',
+      text: 'The controller manager deletes each pod of that node when its toleration has run out, by default after five minutes, and creates a new one.',
     },
     {
       from: 'controller manager',

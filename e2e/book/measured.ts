@@ -16,6 +16,7 @@ export const MEASURING = [
   'drill-pods-moved',
   'drill-cut-back',
   'drill-hung-back',
+  'drill-blackout-back',
 ];
 
 /** One line for each drill in which the API paused for too long, or whose pauses the record lacks. */

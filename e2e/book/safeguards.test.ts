@@ -1,0 +1,92 @@
+/** The book's own files and filters that keep a cluster safe, run with the real programs but without a machine. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { execa } from 'execa';
+import { compileBook, stepById } from '../../runner/book/compile.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+
+const book = await compileBook(CHECKOUT);
+const PLAN = { KFS_POD_RANGE: '10.244.0.0/16', KFS_SERVICE_RANGE: '10.96.0.0/12', KFS_ROUTER: '10.77.0.1' };
+
+/** The command with which a step writes a file, changed to write it to `to`. */
+function writes(id: string, name: string, to: string): string {
+  const [, hereDocument] = new RegExp(`${name} (<<[^]*?\\nEOF)\\n`).exec(stepById(book, id).text) ?? [];
+  assert.ok(hereDocument, `${id} writes ${name}`);
+  return `cat > ${to} ${hereDocument}`;
+}
+
+/** As root of namespaces that have no way out, with an empty /mnt. Everything in them ends with the script. */
+async function isolated(script: string): Promise<string[]> {
+  const namespaces = ['--map-root-user', '--net', '--mount', '--pid', '--fork', '--kill-child'];
+  const { stdout } = await execa(
+    'unshare',
+    [...namespaces, 'bash', '-ec', `mount -t tmpfs tmpfs /mnt\n${script}`],
+    { env: { ...PLAN, PATH: `${process.env.PATH}:/usr/sbin` }, timeout: 120_000 },
+  );
+  return stdout.split('\n');
+}
+
+const CARD = `ip link add card type veth peer name switch
+ip link set switch up; ip link set card up; ip link set lo up
+ip address add 10.77.0.11/24 dev card`;
+
+test('packets for pods and Services reach other machines, but never the router', async () => {
+  const seen = await isolated(`${CARD}
+ip route add default via 10.77.0.1
+ip route add 10.244.1.0/24 via 10.77.0.12
+${writes('base-inside', 'inside.nft', '/mnt/inside.nft')}
+nft --file /mnt/inside.nft
+nft 'add table ip proxy; add chain ip proxy output { type nat hook output priority -100; }'
+nft add rule ip proxy output ip daddr 10.96.0.10 dnat to 10.244.1.5
+for to in 10.96.0.1 10.244.2.5 10.244.1.5 10.96.0.10 10.78.0.1; do
+  if (echo > /dev/udp/$to/9) 2> /dev/null; then echo "$to sent"; else echo "$to refused"; fi
+done`);
+  assert.deepEqual(seen, [
+    '10.96.0.1 refused',
+    '10.244.2.5 refused',
+    '10.244.1.5 sent',
+    '10.96.0.10 sent',
+    '10.78.0.1 sent',
+  ]);
+});
+
+test("the program for pod routes starts over when the machine's own address goes, and only then", async () => {
+  const seen = await isolated(`${CARD}
+${writes('node-routes-unit', 'kfs-pod-routes', '/mnt/routes')}
+CREDENTIALS_DIRECTORY=/mnt bash /mnt/routes n1 127.0.0.1 10.77.0.11 > /dev/null 2>&1 &
+flap() { ip address replace "$1" dev card; ip address delete "$1" dev card; sleep 0.2; }
+for _ in 1 2 3 4 5; do flap 10.77.0.110/32; done
+kill -0 $! && echo 'runs'
+while kill -0 $! 2> /dev/null; do flap 10.77.0.11/24; done
+echo 'has ended'`);
+  assert.deepEqual(seen, ['runs', 'has ended']);
+});
+
+test('kfs-status names the certificate that ends first, and fails 60 days before', async () => {
+  const seen = await isolated(`${writes('base-status-certificates', 'certificates.sh', '/mnt/status')}
+sed -i 's|/etc/|/mnt/|g' /mnt/status
+mkdir /mnt/etcd /mnt/kubernetes
+issue() {
+  openssl req -x509 -newkey ed25519 -noenc -subj /CN=x -keyout /mnt/key -days "$2" -out "/mnt/$1" 2> /dev/null
+  if said=$(sh -eu /mnt/status); then echo "ok \${said%% *}"; else echo "BAD \${said%% *}"; fi
+}
+issue etcd/ca.crt 3650; issue kubernetes/apiserver.crt 61; issue etcd/peer.crt 59`);
+  assert.deepEqual(seen, [
+    'ok /mnt/etcd/ca.crt',
+    'ok /mnt/kubernetes/apiserver.crt',
+    'BAD /mnt/etcd/peer.crt',
+  ]);
+});
+
+for (const id of ['scale-gone', 'ceph-osd-former'])
+  test(`${id} purges no disk while data is inactive or unfound`, async () => {
+    const [, filter = ''] = /'(\.pg_summary[^']*)'/.exec(stepById(book, id).text) ?? [];
+    const allows = async (name: string, more = {}) => {
+      const input = JSON.stringify({ pg_summary: { num_pg_by_state: [{ name, num: 1 }], ...more } });
+      return (await execa('jq', [filter], { input })).stdout;
+    };
+    assert.equal(await allows('active+undersized+degraded'), 'true');
+    assert.equal(await allows('undersized+peered'), 'false');
+    assert.equal(await allows('active+recovery_unfound+degraded'), 'false');
+    assert.equal(await allows('active+recovering+degraded', { unfound_objects: 1 }), 'false');
+  });

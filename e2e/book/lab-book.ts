@@ -8,13 +8,16 @@ import { join } from 'node:path';
 import { compileBook } from '../../runner/book/compile.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import { NFS } from '../harness/packages.ts';
 import type { Counts, Suite, SuiteContext } from '../harness/suite.ts';
 import { searchSecrets, watchMachine } from '../secrets/after-run.ts';
 import { inLab } from './book-lab.ts';
-import { firstRun, runBook, succeeds, sumOf } from './book-run.ts';
+import { firstRun, oneTest, runBook, succeeds, sumOf } from './book-run.ts';
 import { countControls } from './cis.ts';
 import { inFreshLab } from './fresh-lab.ts';
 import { measuredIn } from './measured.ts';
+import { podsMountNas, strayPackets } from './outside.ts';
+import { holds } from './trial.ts';
 
 /** The chapter in which everything is built, which takes most of an hour where nothing is cached. */
 const BUILDS = 'one-machine/prerequisites';
@@ -29,6 +32,7 @@ export const labBookSuite: Suite = {
   name: 'lab-book',
   scope: 'book',
   minutes: 60,
+  needs: NFS,
   about:
     "the book on a lab machine to its end, with --prove, then --twice; what nothing has changed for is restored (--full: from an empty disk, every check after the reboot and the power cut, then Kubernetes' own tests, the CIS benchmark, the secrets)",
   run: inLab(context => inFreshLab('lab-book', context, state => bookInLab(state, context))),
@@ -94,7 +98,12 @@ async function wholeBook(state: string, record: string, context: SuiteContext): 
     process.stdout.write(`\nTo show this run in the book: kfs record accept ${record}\n`);
     if (proven.failed > 0) return proven;
     const from = begun === undefined ? [] : ['--from', begun];
-    const again = sumOf(proven, await runBook(state, [...from, '--twice'], signal));
+    const again = sumOf(
+      proven,
+      await runBook(state, [...from, '--twice'], signal),
+      oneTest(await holds('pods mount a NAS', signal, () => podsMountNas(state, signal))),
+      oneTest(await holds('no packet for the cluster has left it', signal, () => strayPackets(state, signal))),
+    );
     if (!watch) return again;
     const controls = await countControls(state);
     const conformance = await runBook(state, [CONFORMANCE], signal);

@@ -12,6 +12,7 @@ import { figure } from './figures.ts';
 import { inFreshLab } from './fresh-lab.ts';
 import { whileWriting } from './growing.ts';
 import { longApiPauses, measuredIn } from './measured.ts';
+import { strayPackets } from './outside.ts';
 import { addMachines } from './power-on.ts';
 import { holds } from './trial.ts';
 
@@ -23,7 +24,7 @@ const GROWN = 'scale-holder';
 export const machinesSuite: Suite = {
   name: 'machines',
   scope: 'full',
-  minutes: 130,
+  minutes: 170,
   about: 'a cluster grows from one machine to three, and loses each of them in turn',
   run: onCluster('machines', (state, { signal, output }) => {
     const record = join(output, 'record.json');
@@ -40,6 +41,7 @@ export const machinesSuite: Suite = {
       () => runBook(state, [], signal),
       () => runBook(state, ['--twice'], signal),
       () => apiWasThere(record, signal),
+      ...staysSafe(state, signal),
     ];
   }),
 };
@@ -47,7 +49,7 @@ export const machinesSuite: Suite = {
 export const threeSuite: Suite = {
   name: 'three',
   scope: 'full',
-  minutes: 120,
+  minutes: 160,
   about: 'the whole book from empty disks, with three machines in the plan from the first page on',
   run: inLab(context =>
     inFreshLab('three', context, state => {
@@ -65,6 +67,7 @@ export const threeSuite: Suite = {
         () => writeRecord(state, record, signal),
         () => runBook(state, ['--twice'], signal),
         () => apiWasThere(record, signal),
+        ...staysSafe(state, signal),
       ]);
     }),
   ),
@@ -78,3 +81,11 @@ async function writeRecord(state: string, record: string, signal: AbortSignal): 
 
 const apiWasThere = async (record: string, signal: AbortSignal): Promise<Counts> =>
   oneTest(await holds('the API never paused for long', signal, async () => longApiPauses(record)));
+
+/** Repeating the settings for one disk must not weaken three, and nothing may have gone to the router. */
+const staysSafe = (state: string, signal: AbortSignal): (() => Promise<Counts>)[] => [
+  () => runBook(state, ['ceph-settings', '--force'], signal),
+  () => succeeds(state, ['check', 'scale-copies'], signal),
+  async () =>
+    oneTest(await holds('no packet for the cluster has left it', signal, () => strayPackets(state, signal))),
+];

@@ -14,6 +14,11 @@ export const PYFLAKES = named(
 export const GO = named('golang-go', 'go', "asks Go's verifier about our certificates");
 export const SUDO = named('sudo', 'sudo', 'a step that is stopped may have used it');
 
+export const NFS = [
+  named('nfs-ganesha', 'ganesha.nfsd', 'plays a NAS'),
+  named('nfs-ganesha-mem', '/usr/lib/x86_64-linux-gnu/ganesha/libfsalmem.so', 'keeps its files in memory'),
+];
+
 const SSH_CLIENT = named('openssh-client', 'ssh', 'steps reach machines through it');
 export const SSH = [SSH_CLIENT, named('openssh-server', '/usr/sbin/sshd', 'a real sshd for remote steps')];
 

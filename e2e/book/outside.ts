@@ -1,0 +1,93 @@
+/** Tests of a finished cluster that need a computer outside it: the router, and a NAS. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { loadPlan } from '../../runner/plan/load.ts';
+import { CHECKOUT, statePaths } from '../../runner/state.ts';
+
+const inLab = (state: string, argv: string[], signal: AbortSignal) =>
+  execa(join(CHECKOUT, 'kfs'), ['--state', state, 'lab', 'exec', '--', ...argv], { cancelSignal: signal });
+
+/** The ranges of pods and Services for which packets have arrived at the router. */
+export async function strayPackets(state: string, signal: AbortSignal): Promise<string[]> {
+  const { stdout } = await inLab(state, ['nft', 'list', 'chain', 'ip', 'kfs_lab', 'strays'], signal);
+  const counters = stdout.split('\n').filter(line => line.includes('counter'));
+  if (counters.length === 0) return ['the router counts nothing'];
+  return counters.filter(line => !line.includes('packets 0 ')).map(line => line.trim());
+}
+
+const exportsIn = (directory: string) => `
+NFS_CORE_PARAM { Protocols = 4; Enable_NLM = false; Enable_RQUOTA = false; Enable_UDP = false; }
+NFSV4 { Graceless = true; RecoveryRoot = "${directory}"; Only_Numeric_Owners = true; }
+EXPORT {
+  Export_Id = 1; Path = /photos; Pseudo = /photos; Access_Type = RW; Squash = None; SecType = sys;
+  FSAL { Name = MEM; }
+}
+MEM { Inode_Size = 4096; }
+`;
+
+/** The page's volume, with two pods: one writes a file, and the other reads it. */
+const mountsPhotos = (nas: string, image: string) => `
+trap 'kubectl delete namespace/nas persistentvolume/photos' EXIT
+kubectl create namespace nas
+kubectl wait serviceaccount/default --namespace=nas --for=create
+kubectl apply --filename=- <<EOF
+apiVersion: v1
+kind: PersistentVolume
+metadata: { name: photos }
+spec:
+  capacity: { storage: 1Ti }
+  accessModes: [ReadWriteMany]
+  mountOptions: [nfsvers=4.1]
+  nfs: { server: ${nas}, path: /photos }
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: { name: photos, namespace: nas }
+spec:
+  storageClassName: ""
+  volumeName: photos
+  accessModes: [ReadWriteMany]
+  resources: { requests: { storage: 1Ti } }
+EOF
+run() {
+  kubectl apply --filename=- <<EOF
+apiVersion: v1
+kind: Pod
+metadata: { name: $1, namespace: nas }
+spec:
+  restartPolicy: Never
+  containers:
+    - name: shell
+      image: ${image}
+      command: [sh, -ec, "$2"]
+      securityContext: { runAsUser: 0 }
+      volumeMounts: [{ name: photos, mountPath: /photos }]
+  volumes: [{ name: photos, persistentVolumeClaim: { claimName: photos } }]
+EOF
+  kubectl wait "pod/$1" --namespace=nas --for=jsonpath='{.status.phase}'=Succeeded --timeout=3m ||
+    { kubectl events --namespace=nas; false; }
+}
+run writer 'echo summer > /photos/album'
+run reader 'grep summer /photos/album'`;
+
+/** A real NFS server on the router's address plays the NAS. Rejects if a pod can't use it. */
+export async function podsMountNas(state: string, signal: AbortSignal): Promise<string[]> {
+  const paths = statePaths(state);
+  const { network, domain } = loadPlan(paths.plan);
+  const file = (name: string) => join(state, `nas.${name}`);
+  writeFileSync(file('conf'), exportsIn(state));
+  const server = ['ganesha.nfsd', '-F', '-f', file('conf'), '-p', file('pid'), '-L', file('log')];
+  const ended = new AbortController();
+  const serving = inLab(state, server, ended.signal).catch(() => {});
+  try {
+    await execa('bash', ['-ec', mountsPhotos(network.router, `registry.${domain}:5000/toolbox:1.37.0`)], {
+      env: { PATH: `${join(state, 'bin')}:${process.env.PATH}` },
+      cancelSignal: signal,
+    });
+    return [];
+  } finally {
+    ended.abort();
+    await serving;
+  }
+}

@@ -202,7 +202,7 @@ parts:
             title: The faults of a household
             ends: The switch has restarted and the house has lost its power, and no data was lost.
           - slug: scale-out-fourth
-            title: A fourth machine
+            title: Add or replace a machine
             ends: A fourth machine runs pods and stores data.
       - slug: scale-out-gone
         title: Take a machine out

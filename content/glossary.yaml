@@ -14,6 +14,12 @@ API server:
     it, and it decides who may do what.
   see: [etcd, Control plane]
 
+Blocklist:
+  text: >-
+    Ceph's list of clients whose requests all disks reject. A client that has lost a lock or a session is put there,
+    so that its late writes can't damage anything.
+  see: [Fencing, OSD]
+
 BlueStore:
   text: >-
     The format in which an OSD writes objects directly to its disk, without a file system.
@@ -198,6 +204,11 @@ Extended attribute:
   text: >-
     A named value that a file system stores with a file or directory. CephFS uses some of them as settings, such
     as `ceph.quota.max_bytes`.
+
+Fencing:
+  text: >-
+    Making sure that a silent machine can no longer write, before another one takes over its data.
+  see: [Blocklist]
 
 fsync:
   text: >-
@@ -604,6 +615,12 @@ Supervisor:
     result until the runner collects them, and enforces the time limit.
   see: [Runner]
 
+Taint:
+  also: [taints]
+  text: >-
+    A mark on a node that keeps pods away, or makes them leave. Kubernetes gives one to a node that has fallen silent.
+  see: [Toleration, Node]
+
 Term:
   text: >-
     In etcd, the time from one election of a leader to the next. Terms are numbered, so members recognize a
@@ -614,6 +631,12 @@ TLS:
   text: >-
     The protocol that encrypts a connection and verifies both ends with certificates.
   see: [Mutual TLS]
+
+Toleration:
+  also: [tolerations]
+  text: >-
+    A setting that lets a pod run on a node in spite of a taint, for good or for some seconds.
+  see: [Taint, Pod]
 
 Transcript:
   text: >-

@@ -17,13 +17,11 @@ const chapterOf = (page: string) => page.replace(/(\d\d)[^/]*$/, '$1');
 const { steps } = recordSchema.parse(JSON.parse(readFileSync(join(content, 'record.json'), 'utf8')));
 const printed = Object.fromEntries(Object.entries(steps).map(([id, { output = '' }]) => [id, output]));
 
-const IMPORT = /^import \{ (\w+) \} from '(.+\/pictures\/.+\.ts)';$/gm;
+const IMPORT = /^import \{ ([\w, ]+) \} from '(.+\/pictures\/.+\.ts)';$/gm;
 const shown = pages.flatMap(page =>
-  [...read(page).matchAll(IMPORT)].map(([, name = '', file = '']) => ({
-    page,
-    name,
-    file: resolve(content, 'docs', dirname(page), file),
-  })),
+  [...read(page).matchAll(IMPORT)].flatMap(([, names = '', file = '']) =>
+    names.split(', ').map(name => ({ page, name, file: resolve(content, 'docs', dirname(page), file) })),
+  ),
 );
 
 const textsOf = (drawn: unknown): string[] =>

@@ -9,12 +9,6 @@ import type { StepText } from './rule.ts';
 /** As the runner starts it; shellcheck takes `-e` from it and does not ask for `cd … || exit`. */
 const HEADER = '#!/bin/bash -eu\n';
 
-/** Known findings whose correction changes a step, and so must wait for its next run in the lab. */
-const WAITING = [
-  'SC2045 in a program inside `base-snapshot`',
-  'SC2164 in a program inside `base-snapshot-rotation`',
-];
-
 export const SHELLCHECK_MISSING =
   "shellcheck isn't installed, so its checks were skipped (to install it: sudo apt-get install shellcheck)";
 
@@ -84,8 +78,7 @@ async function runShellcheck(sources: readonly Source[], program: string): Promi
       .flatMap(comment => {
         const source = sources[Number(comment.file)];
         return source ? [toFinding(comment, source)] : [];
-      })
-      .filter(({ what }) => !WAITING.includes(what)),
+      }),
   };
 }
 

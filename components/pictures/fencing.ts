@@ -1,0 +1,67 @@
+import type { Timeline } from './timeline.ts';
+
+/** Why a pod with a locked block device may leave a silent node: one picture for each reason for the silence. */
+export const cableIsOut: Timeline = {
+  title: 'A block device leaves a machine whose cable is out',
+  phases: [
+    {
+      from: 0,
+      failing: true,
+      name: 'The old pod is stuck',
+      text: 'It still runs, but its writes reach no disk.',
+    },
+    {
+      from: 0,
+      to: 30,
+      name: 'Ceph waits',
+      text: 'After that, the owner of the lock counts as silent, but it keeps the lock for now.',
+    },
+    {
+      from: 0,
+      to: 50,
+      name: 'Kubernetes waits',
+      text: 'Then it gives the node the taint `unreachable`.',
+    },
+    {
+      from: 50,
+      to: 60,
+      name: 'The toleration runs out',
+      text: 'Kubernetes creates a new pod on another machine.',
+    },
+    {
+      from: 60,
+      to: 60,
+      name: 'The fence closes',
+      text: 'That machine maps the image. It puts the old client on the blocklist, and takes the lock.',
+    },
+    {
+      from: 60,
+      name: 'The new pod writes',
+      text: "When the cable is back, the OSDs reject the old pod's writes.",
+    },
+  ],
+};
+
+export const kubeletHangs: Timeline = {
+  title: 'A block device stays on a machine whose kubelet hangs',
+  caption: 'In both cases, at most one pod can write at any moment.',
+  phases: [
+    {
+      from: 0,
+      failing: true,
+      name: 'The old pod writes',
+      text: 'Its machine still answers Ceph, so it keeps the lock.',
+    },
+    {
+      from: 0,
+      to: 60,
+      name: 'Kubernetes waits',
+      text: "It can't tell this case from the first, and creates a new pod.",
+    },
+    {
+      from: 60,
+      name: 'The new pod is refused',
+      text: "Its machine can't map the image, and tries again until the kubelet has ended the old pod.",
+    },
+  ],
+};

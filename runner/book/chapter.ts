@@ -91,6 +91,7 @@ function toStep(read: ReadFence, at: Pick<Step, 'chapter' | 'page'>, check: Chec
     ...(read.values.has('inturn') ? { turn: words('inturn') ?? read.id } : {}),
     ...(read.values.has('installs') ? { installs: true } : {}),
     ...optional('restarts', list('restarts')),
+    ...optional('founds', words('founds')),
     ...(read.values.has('drill') ? { drill: true } : {}),
     ...(read.values.has('lesson') ? { lesson: true } : {}),
     ...(read.values.has('allmachines') ? { allMachines: true } : {}),

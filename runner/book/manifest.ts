@@ -64,6 +64,8 @@ export interface Step {
   installs?: boolean;
   /** The services that it restarts or stops. */
   restarts?: string[];
+  /** The service of which it founds a new cluster. It's refused while the journal knows other members. */
+  founds?: string;
   /** Causes a fault on purpose, or belongs to such a step. On real machines, it runs only when it's asked for. */
   drill?: boolean;
   /** Only teaches. A machine that joins is complete without it. */

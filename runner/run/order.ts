@@ -11,6 +11,7 @@ import type { Core } from './core.ts';
 import { ONLY_IN_LAB } from './derive.ts';
 import { follow, start, unheard, verdictOf } from './execute.ts';
 import { flushSubject } from './flush.ts';
+import { secondFounding } from './founding.ts';
 import { waitForHands } from './hands.ts';
 import type { RunRecord } from './history.ts';
 import { inTurn } from './in-turn.ts';
@@ -42,6 +43,8 @@ export async function work(core: Core, active: ActiveRun, asked: Asked): Promise
   if (rehearsal) return rehearsal;
   const before = step.kind === 'step' ? await checkBefore(core, active, asked) : undefined;
   if (before) return before;
+  const founded = await secondFounding(core, active);
+  if (founded) return founded;
   // Only now: a machine that was installed over the network has passed its check without the stick.
   const unprepared = step.handsMs !== undefined && unprovenNeed(core, active, need => need.byHand === true);
   if (unprepared) return refusal(unprepared);

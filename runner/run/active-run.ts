@@ -34,6 +34,8 @@ export interface ActiveFields {
   unattended?: boolean;
   /** Milliseconds since the epoch. */
   startedAt: number;
+  /** An earlier runner began it. */
+  resumed?: boolean;
   /** Aborted when the runner closes. */
   detached: AbortSignal;
 }
@@ -44,7 +46,7 @@ export class ActiveRun {
   onHost = false;
   /** The machine did not answer at the beginning: for a step that a person does, that is no reason to wait. */
   unreachable = false;
-  /** How the run will end, if this runner began it. */
+  /** How the run will end. Set by `Core.carry`. */
   result: Promise<RunResult> | undefined;
   #stopWanted = false;
   /** Set while a person is waited for; called with who did it. */

@@ -36,9 +36,8 @@ export class Core {
   readonly history = new History();
   /** The cells that have the turn. They're all of one machine. */
   readonly inTurn = new Set<CellRef>();
-  /** Runs that this process carries on now, by id, and how they will end. */
+  /** Runs that this process carries on now, by id. */
   readonly active = new Map<string, ActiveRun>();
-  readonly results = new Map<string, Promise<RunResult>>();
   /** Work behind a run that has ended: its copy on the host is forgotten. */
   readonly tidying = new Set<Promise<void>>();
   /** Why the last end of a run could not be recorded: a full disk, say. */
@@ -100,6 +99,22 @@ export class Core {
   power(machine: string): PowerDriver | null {
     const planned = this.#book.plan?.machines.find(({ name }) => name === machine);
     return planned ? this.#power(planned) : null;
+  }
+
+  /** The run is active, and stays on its host, for as long as its work takes. */
+  carry(active: ActiveRun, work: () => Promise<RunResult>): Promise<RunResult> {
+    this.active.set(active.run, active);
+    active.result = work().finally(() => {
+      this.active.delete(active.run);
+      active.fields.stay.leave();
+    });
+    return active.result;
+  }
+
+  /** Whether this runner began the run, and is still at work on it. */
+  isOwn(run: string): boolean {
+    const active = this.active.get(run);
+    return active !== undefined && !active.fields.resumed;
   }
 
   get detached(): AbortSignal {

@@ -232,7 +232,8 @@ export class Engine implements Runner {
 
   async #close(): Promise<void> {
     this.#core.detach();
-    await Promise.allSettled([...this.#running, ...this.#core.results.values()]);
+    const results = [...this.#core.active.values()].map(({ result }) => result);
+    await Promise.allSettled([...this.#running, ...results]);
     await Promise.allSettled(this.#core.tidying);
     await this.#core.hosts.close();
     this.#core.journal.close();

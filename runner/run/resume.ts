@@ -58,12 +58,12 @@ export const leftOn = (core: Core, host: string): boolean =>
 export async function endOfOthersLeft(core: Core, mine: Step, host: string, by: string): Promise<void> {
   if (leftOn(core, host)) await resume(core);
   const left = [...core.active.values()].filter(
-    ({ run, host: place, step }) => place === host && step.id !== mine.id && core.results.has(run),
+    ({ fields, host: place, step }) => place === host && step.id !== mine.id && fields.resumed,
   );
   const waiting = left.filter(({ step }) => step.handsMs !== undefined);
   const ended = by === 'cli' ? left : left.filter(active => !waiting.includes(active));
   if (by === 'cli') await Promise.allSettled(waiting.map(active => active.stop(false)));
-  await Promise.allSettled(ended.map(({ run }) => core.results.get(run)));
+  await Promise.allSettled(ended.map(({ result }) => result));
   // In `kfs start`, what an earlier command has left is this runner's own.
   const own = [...core.active.values()].filter(
     active => by === 'cli' && active.host === host && active.step.id !== mine.id && active.onHost,
@@ -72,15 +72,9 @@ export async function endOfOthersLeft(core: Core, mine: Step, host: string, by: 
 }
 
 /** Follows an earlier runner's run to its end. `looked` is called when the host has answered. */
-export function rejoin(core: Core, run: string, looked: () => void = () => {}): Promise<RunResult> {
-  const already = core.results.get(run);
+export async function rejoin(core: Core, run: string, looked: () => void = () => {}): Promise<RunResult> {
+  const already = core.active.get(run)?.result;
   if (already) return already;
-  const result = join(core, run, looked).finally(() => core.results.delete(run));
-  core.results.set(run, result);
-  return result;
-}
-
-async function join(core: Core, run: string, looked: () => void): Promise<RunResult> {
   const record = core.history.run(run)!;
   const { subject, mode, at, inputs } = record.started;
   const step = stepAsRun(core, record);
@@ -88,14 +82,8 @@ async function join(core: Core, run: string, looked: () => void): Promise<RunRes
   const stay = core.hosts.enter(hostOf(step, subject), step.id, true);
   const size = { columns: 120, rows: 32 };
   const fields = { run, step, subject, mode, stay, env, size, startedAt: at, detached: core.detached };
-  const active = new ActiveRun(fields);
-  core.active.set(run, active);
-  try {
-    return await conclude(core, active, () => goOn(core, active, record, looked));
-  } finally {
-    core.active.delete(run);
-    stay.leave();
-  }
+  const active = new ActiveRun({ ...fields, resumed: true });
+  return core.carry(active, () => conclude(core, active, () => goOn(core, active, record, looked)));
 }
 
 /** The step as it was when it was started: its check decides, whatever the book says now. */

@@ -31,10 +31,7 @@ export async function runCell(core: Core, request: RunRequest & Asked): Promise<
     if (left !== undefined) return await rejoin(core, left);
     if (leftOn(core, hostOf(step, request.subject))) await resume(core);
     // An earlier runner may have left another machine in its turn.
-    const earlier =
-      step.turn === undefined
-        ? []
-        : leftInTurn(core).filter(({ run }) => !core.active.has(run) || core.results.has(run));
+    const earlier = step.turn === undefined ? [] : leftInTurn(core).filter(({ run }) => !core.isOwn(run));
     if (earlier.length > 0) await Promise.all(earlier.map(({ run }) => rejoin(core, run)));
     return await occupy(core, request, step, run);
   } catch (error) {
@@ -76,7 +73,7 @@ function unfinished(core: Core, request: RunRequest): string | undefined {
     .find(({ started }) => started.step === step && started.subject === subject);
   if (!open) return undefined;
   const { run } = open.started;
-  if (!core.active.has(run) || core.results.has(run)) return run;
+  if (!core.isOwn(run)) return run;
   throw new KfsError('refused', `step \`${step}\` is already running on ${subject}`, {
     next: 'wait until the step has ended, or stop it',
   });
@@ -89,18 +86,11 @@ async function occupy(core: Core, request: RunRequest & Asked, step: Step, run: 
   const looks = { size: size ?? DEFAULT_SIZE, unattended };
   const fields = { run, step, subject, mode, stay, env, ...looks, startedAt: Date.now() };
   const active = new ActiveRun({ ...fields, detached: core.detached });
-  core.active.set(run, active);
-  try {
+  return core.carry(active, async () => {
     const obstacle = await approach(core, active).catch(asObstacle);
     recordStart(core, active, request.by);
-    active.result = conclude(core, active, async () =>
-      obstacle ? refusal(obstacle) : work(core, active, request),
-    ).finally(() => core.active.delete(run));
-    return await active.result;
-  } finally {
-    core.active.delete(run);
-    stay.leave();
-  }
+    return conclude(core, active, async () => (obstacle ? refusal(obstacle) : work(core, active, request)));
+  });
 }
 
 /** Who the machine is now, its lock, and what must be proven first. */

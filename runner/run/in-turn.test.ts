@@ -1,5 +1,7 @@
 /** A step that the machines do one after the other, so that what they run together stays up. */
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import type { SeriesOptions } from './runner.ts';
 import { testBook, testPlan } from './testing/book.ts';
@@ -48,4 +50,24 @@ test('no machine is interrupted on purpose after another one has failed', async 
     results.filter(({ step }) => step === 'drill').map(({ subject, reason }) => `${subject}: ${reason}`),
     ['n1', 'n3'].map(name => `${name}: this step interrupts a machine, and an earlier step failed on n2`),
   );
+});
+
+test('a run that a later runner resumes is done only if its machine is well again', async t => {
+  const text = 'echo begun\nuntil test -e go; do sleep 0.05; done\ntouch unwell-$KFS_MACHINE\n';
+  const manifest = testBook({
+    a: {
+      'event:restart': { for: 'etcd', text, check: 'true\n', turn: 'restart' },
+      'gate:well': { for: 'etcd', text: 'test ! -e unwell-$KFS_MACHINE\n', turn: 'restart' },
+    },
+  });
+  const desk = await openDesk(t, { manifest, plan: PLAN });
+  const running = desk.run('restart', 'n1');
+  await desk.event('run.output');
+  const next = await desk.reopen();
+  await running;
+  await next.runner.resume();
+  writeFileSync(join(desk.paths.work, 'go'), '');
+  const { outcome, reason } = await next.event('run.finished');
+  assert.equal(outcome, 'check-failed');
+  assert.match(reason, /the step ran, but n1 is unwell \(well: /);
 });

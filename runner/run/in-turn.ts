@@ -4,7 +4,7 @@ import type { ActiveRun, Verdict } from './active-run.ts';
 import { Backoff } from './backoff.ts';
 import type { Core } from './core.ts';
 import { type Problem, problemsOf } from './health.ts';
-import { claimTurn, interrupts, isHalfway, stepsOfTurn, takesTurn } from './turns.ts';
+import { claimTurn, interrupts, isHalfway, stepsOfTurn, takesTurn, workOfTurn } from './turns.ts';
 
 /** The longest wait for another machine. Before a drill, that machine may still be recovering from the last one. */
 const PATIENCE_MS = { step: 20_000, drill: 180_000 };
@@ -16,21 +16,25 @@ export async function inTurn(core: Core, active: ActiveRun, work: () => Promise<
   if (!takesTurn(core, step, subject)) return work();
   const release = claimTurn(core, step, subject);
   try {
-    const others = core.book.plan?.machines.map(({ name }) => name).filter(name => name !== subject) ?? [];
-    if (others.length === 0 || !interrupts(core, step, subject)) return await work();
-    return await guarded(core, active, others, work);
+    return await (isGuarded(core, active) ? guarded(core, active, work) : work());
   } finally {
     release();
   }
 }
 
-async function guarded(
-  core: Core,
-  active: ActiveRun,
-  others: string[],
-  work: () => Promise<Verdict>,
-): Promise<Verdict> {
+/** For a run that an earlier runner began. Nobody knows any more what was broken before it, so every test counts. */
+export const endResumedTurn = async (core: Core, active: ActiveRun, verdict: Verdict): Promise<Verdict> =>
+  isGuarded(core, active) ? wellAgain(core, active, verdict, () => true) : verdict;
+
+const othersThan = ({ book }: Core, subject: string): string[] =>
+  book.plan?.machines.map(({ name }) => name).filter(name => name !== subject) ?? [];
+
+const isGuarded = (core: Core, { step, subject }: ActiveRun): boolean =>
+  othersThan(core, subject).length > 0 && interrupts(core, step, subject);
+
+async function guarded(core: Core, active: ActiveRun, work: () => Promise<Verdict>): Promise<Verdict> {
   const { step, subject } = active;
+  const others = othersThan(core, subject);
   // Restarting a service that is already down takes nothing away from the cluster.
   const broken = step.drill ? [] : await problemsOf(core, step, [subject], active.signal);
   const matters = ({ test }: Problem) => !broken.some(own => own.test === test);
@@ -43,11 +47,18 @@ async function guarded(
   if (stopped) return stopped;
   if (before)
     return refused(`this step interrupts ${subject}, and ${inWords(before)}: repair ${before.machine} first`);
+  return wellAgain(core, active, await work(), matters);
+}
 
-  const verdict = await work();
-  const last = stepsOfTurn(core, step).findLast(
-    ({ id, kind }) => kind !== 'gate' && core.book.subjects(id).includes(subject),
-  );
+/** The last step of a turn is done only when its machine passes the health tests. */
+async function wellAgain(
+  core: Core,
+  active: ActiveRun,
+  verdict: Verdict,
+  matters: (problem: Problem) => boolean,
+): Promise<Verdict> {
+  const { step, subject } = active;
+  const last = workOfTurn(core, step, subject).at(-1);
   if (!isGood(verdict.outcome) || step.id !== last?.id || step.drill) return verdict;
   const limit = Math.max(
     step.restarts ? RESTART_MS : 0,

@@ -13,6 +13,7 @@ import type { Core } from './core.ts';
 import { withPatience } from './execute.ts';
 import { waitForHands } from './hands.ts';
 import { isOpen, type RunRecord } from './history.ts';
+import { endResumedTurn } from './in-turn.ts';
 import { claimUnstarted, NEVER_STARTED } from './never-started.ts';
 import { after, onHost } from './order.ts';
 import type { RunResult } from './runner.ts';
@@ -83,7 +84,8 @@ export async function rejoin(core: Core, run: string, looked: () => void = () =>
   const size = { columns: 120, rows: 32 };
   const fields = { run, step, subject, mode, stay, env, size, startedAt: at, detached: core.detached };
   const active = new ActiveRun({ ...fields, resumed: true });
-  return core.carry(active, () => conclude(core, active, () => goOn(core, active, record, looked)));
+  const work = async () => endResumedTurn(core, active, await goOn(core, active, record, looked));
+  return core.carry(active, () => conclude(core, active, work));
 }
 
 /** The step as it was when it was started: its check decides, whatever the book says now. */

@@ -9,6 +9,12 @@ import { type CellRef, hostOf } from './subjects.ts';
 export const stepsOfTurn = ({ book }: Core, step: Step): Step[] =>
   step.turn === undefined ? [] : book.manifest.steps.filter(({ turn }) => turn === step.turn);
 
+/** The steps of a turn that run on this machine, without the gates. */
+export const workOfTurn = (core: Core, step: Step, subject: string): Step[] =>
+  stepsOfTurn(core, step).filter(
+    ({ id, kind }) => kind !== 'gate' && core.book.subjects(id).includes(subject),
+  );
+
 /** Whether the step was ever proven on the machine's present installation. */
 export const wasProven = (core: Core, { id }: Step, subject: string): boolean =>
   latest(core.cells().folded({ step: id, subject })) !== undefined;
@@ -79,9 +85,6 @@ export const leftInTurn = (core: Core): (CellRef & { run: string })[] =>
 
 /** Whether a machine has run a step of the turn, and a later one is still left. */
 export function isHalfway(core: Core, step: Step, subject: string): boolean {
-  const own = stepsOfTurn(core, step).filter(
-    ({ id, kind }) => kind !== 'gate' && core.book.subjects(id).includes(subject),
-  );
-  const proven = own.map(({ id }) => core.cells().proven({ step: id, subject }));
+  const proven = workOfTurn(core, step, subject).map(({ id }) => core.cells().proven({ step: id, subject }));
   return proven[0] === true && proven.includes(false);
 }

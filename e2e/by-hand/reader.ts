@@ -7,8 +7,8 @@ import { type HandsAction, handsAction } from '../../runner/run/hands-action.ts'
 import { hostOf } from '../../runner/run/subjects.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { commands } from './page.ts';
+import type { Paste } from './pastes.ts';
 import { type Pasted, Terminal } from './terminal.ts';
-import type { Turn } from './turns.ts';
 
 const MACHINE_LIMIT_MS = 15 * 60_000;
 const PATIENCE_MS = 2000;
@@ -45,7 +45,7 @@ export class Reader {
   }
 
   /** The step, then its check; rejects with the screen of the one that has failed. */
-  async take({ step, subject }: Turn): Promise<void> {
+  async take({ step, subject }: Paste): Promise<void> {
     const host = hostOf(step, subject);
     if (step.handsMs !== undefined) await this.#useHands(step, subject);
     else if (step.kind === 'gate') await this.#untilItPasses(step, step.text, host, subject);

@@ -7,8 +7,8 @@ import { inTurn, oneTest } from '../book/book-run.ts';
 import { holds } from '../book/trial.ts';
 import type { Counts, Suite } from '../harness/suite.ts';
 import { commands } from './page.ts';
+import { type Paste, pastesAfterAdding, pastesOf } from './pastes.ts';
 import { Reader } from './reader.ts';
-import { type Turn, turnsAfterAdding, turnsOf } from './turns.ts';
 
 /** The chapter in which the reader adds machines, and with which the drills end. */
 const SCALE_OUT = 'many-machines/scale-out';
@@ -32,20 +32,20 @@ async function readBook(reader: Reader, planFile: string, signal: AbortSignal): 
   const { steps } = await compileBook(CHECKOUT);
   const scaleOut = steps.filter(({ chapter }) => chapter === SCALE_OUT);
   const oneMachine = steps.slice(0, steps.indexOf(scaleOut[0]!));
-  const take = (turns: Turn[]) => inTurn(turns.map(turn => () => takeTurn(reader, turn, signal)));
+  const take = (pastes: Paste[]) => inTurn(pastes.map(paste => () => takePaste(reader, paste, signal)));
 
   const startLab = commands('Start the lab').replaceAll('lab up', 'lab up --closed');
   await reader.changePlan(startLab);
   const one = loadPlan(planFile);
   return inTurn([
-    () => take(turnsOf(oneMachine, one)),
+    () => take(pastesOf(oneMachine, one)),
     async () => {
       await reader.changePlan(`./kfs plan add 2\n${startLab}`);
       const three = loadPlan(planFile);
-      return take([...turnsAfterAdding(oneMachine, one, three), ...turnsOf(scaleOut, three)]);
+      return take([...pastesAfterAdding(oneMachine, one, three), ...pastesOf(scaleOut, three)]);
     },
   ]);
 }
 
-const takeTurn = async (reader: Reader, turn: Turn, signal: AbortSignal): Promise<Counts> =>
-  oneTest(await holds(`${turn.step.id}  ${turn.subject}`, signal, () => reader.take(turn).then(() => [])));
+const takePaste = async (reader: Reader, paste: Paste, signal: AbortSignal): Promise<Counts> =>
+  oneTest(await holds(`${paste.step.id}  ${paste.subject}`, signal, () => reader.take(paste).then(() => [])));

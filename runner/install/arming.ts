@@ -10,8 +10,8 @@ import { readJson } from '../../base/json-file.ts';
 import { withLock } from '../../base/lock.ts';
 import { flush } from '../../base/replace-file.ts';
 import type { Job } from '../../software/os-image/job.ts';
-import { replaceJson } from './folder.ts';
 import type { OwnAddress } from './own-address.ts';
+import { replaceJson } from './replace-json.ts';
 
 export interface InstallMachine extends Job {
   mac: string;

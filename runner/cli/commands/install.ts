@@ -29,6 +29,7 @@ export function register(program: Command): void {
     return {
       json,
       configs: paths.os,
+      folder: paths.install,
       mirror: {
         folder: paths.mirror,
         // A server runs for long, and the plan may change meanwhile.

@@ -23,7 +23,7 @@ export function enrollmentOf(at: Workspace): Enrollment {
     },
     prepare: async name => {
       // `kfs start` makes the config of a welcome machine by itself.
-      const { unprepared } = await waitingMachines(paths.os, loadPlan(paths.plan));
+      const { unprepared } = await waitingMachines(paths, loadPlan(paths.plan));
       const runner = await (unprepared.includes(name) ? openRunner(at) : openOrAttach(at));
       const obstacle = await makeConfigs(runner, [name]).finally(() => runner.close());
       if (obstacle) throw new KfsError('refused', obstacleInWords(obstacle));

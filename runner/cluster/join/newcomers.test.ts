@@ -60,7 +60,7 @@ async function installed(t: TestContext) {
     armings.take(await armings.arm(machinesOf(PLAN)[1]!, new Date(Date.now() + 600_000), true));
   await arm();
   const [off, said, erasable] = [new Set<string>(), [] as string[], [] as string[][]];
-  const waiting = (plan = PLAN) => waitingMachines(paths.os, plan);
+  const waiting = (plan = PLAN) => waitingMachines(paths, plan);
   /** Each look is that of another process. */
   const look = async (more = {}, signal?: AbortSignal) => {
     const newcomers = new Newcomers({

@@ -143,7 +143,7 @@ export class Newcomers {
     title: string,
   ): Promise<Obstacle | undefined> {
     const { paths, run } = this.#options;
-    const { installed } = await waitingMachines(paths.os, runner.plan());
+    const { installed } = await waitingMachines(paths, runner.plan());
     const absent = [...off, ...installed.filter(name => !names.includes(name))];
     return inRounds(
       runner,

@@ -1,7 +1,6 @@
 /** Which machines of the plan are on their way into the cluster, as the files of `kfs install serve` tell. */
 
 import { Armings } from '../../install/arming.ts';
-import { folderOf } from '../../install/folder.ts';
 import { machinesOf } from '../../install/machines.ts';
 import { hasConfig } from '../../install/welcome/describer.ts';
 import { Welcomes } from '../../install/welcome/welcome.ts';
@@ -19,9 +18,11 @@ export interface Waiting {
   behind: string[];
 }
 
-export async function waitingMachines(configs: string, plan: Plan | null): Promise<Waiting> {
+export async function waitingMachines(
+  { os: configs, install: folder }: StatePaths,
+  plan: Plan | null,
+): Promise<Waiting> {
   const machines = plan ? machinesOf(plan) : [];
-  const folder = folderOf(configs);
   const { joining } = await new Welcomes(folder).now();
   const installed = await new Armings(folder, () => machines).joining();
   const unprepared: string[] = [];
@@ -33,7 +34,7 @@ export async function waitingMachines(configs: string, plan: Plan | null): Promi
   return { unprepared, installed, behind: [...new Set(postponed.map(({ subject }) => subject))] };
 }
 
-export const namesIn = ({ unprepared, installed, behind }: Waiting): string[] => [
+export const machinesOnTheirWay = ({ unprepared, installed, behind }: Waiting): string[] => [
   ...unprepared,
   ...installed,
   ...behind,
@@ -41,4 +42,4 @@ export const namesIn = ({ unprepared, installed, behind }: Waiting): string[] =>
 
 /** The setbacks of the machines that are still on their way. */
 export const stuckMachines = async (paths: StatePaths, plan: Plan | null): Promise<Setback[]> =>
-  new Setbacks(paths.install).of(namesIn(await waitingMachines(paths.os, plan)));
+  new Setbacks(paths.install).of(machinesOnTheirWay(await waitingMachines(paths, plan)));

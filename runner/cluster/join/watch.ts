@@ -10,7 +10,7 @@ import type { Workspace } from '../../state.ts';
 import { openRunner, planOnDisk } from '../open.ts';
 import { Newcomers, type NewcomersOptions } from './newcomers.ts';
 import { type Setback, Setbacks } from './setbacks.ts';
-import { namesIn, type Waiting, waitingMachines } from './waiting.ts';
+import { machinesOnTheirWay, type Waiting, waitingMachines } from './waiting.ts';
 
 const POLL_MS = 2000;
 
@@ -28,17 +28,19 @@ export async function watchForMachines(
   const { signal, tell } = options;
   const newcomers = new Newcomers({ paths, ...options });
   const setbacks = new Setbacks(paths.install);
-  const look = () => waitingMachines(paths.os, planOnDisk(at) ?? null);
+  const look = () => waitingMachines(paths, planOnDisk(at) ?? null);
   setbacks.retryNow();
   for (let told = ''; !signal?.aborted; await sleep(POLL_MS, undefined, { signal }).catch(() => {})) {
     // Before the others: a machine that has just received its config is no longer among these.
     const armed = once ? await announced(at) : [];
     const waiting = await look();
     const due = await newcomers.due(waiting);
-    const stuck = setbacks.of(namesIn(waiting)).filter(({ kind, tries }) => kind !== 'failed' && tries > 0);
-    const expected = [...armed, ...namesIn({ ...waiting, behind: due.behind })];
+    const stuck = setbacks
+      .of(machinesOnTheirWay(waiting))
+      .filter(({ kind, tries }) => kind !== 'failed' && tries > 0);
+    const expected = [...armed, ...machinesOnTheirWay({ ...waiting, behind: due.behind })];
     if (once && expected.every(name => stuck.some(({ machine }) => machine === name))) return stuck;
-    const problem = namesIn(due).length > 0 ? await work(at, newcomers, due, look) : told;
+    const problem = machinesOnTheirWay(due).length > 0 ? await work(at, newcomers, due, look) : told;
     if (problem !== told && problem) tell(problem);
     told = problem;
   }

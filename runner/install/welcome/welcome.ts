@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { readJson } from '../../../base/json-file.ts';
 import { withLock } from '../../../base/lock.ts';
-import { replaceJson } from '../folder.ts';
+import { replaceJson } from '../replace-json.ts';
 
 const welcomeSchema = z.object({
   /** How many more. */

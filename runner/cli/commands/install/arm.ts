@@ -8,7 +8,6 @@ import { KfsError } from '../../../../base/errors.ts';
 import { IMAGE_PATH } from '../../../../software/os-image/place.ts';
 import { Setbacks } from '../../../cluster/join/setbacks.ts';
 import type { InstallMachine } from '../../../install/arming.ts';
-import { folderOf } from '../../../install/folder.ts';
 import { handTerminal } from '../../terminal/foreground.ts';
 import { armings, type Context, type InstallContext, welcomes } from './context.ts';
 import { registerServing } from './serve.ts';
@@ -71,7 +70,7 @@ function registerArming(install: Command, context: Context): void {
         await makeReady(where, machine);
         const until = new Date(Date.now() + flags.minutes * 60_000);
         const arming = await armings(where).arm(machine, until, flags.join);
-        new Setbacks(folderOf(where.configs)).forget(setback => setback.machine === name);
+        new Setbacks(where.folder).forget(setback => setback.machine === name);
         const told = `${name} is armed for ${flags.minutes} minutes. If it starts over the network in this time, the installer overwrites ${machine.disk}.`;
         print(where.json, arming, [told]);
       });

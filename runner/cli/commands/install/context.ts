@@ -2,7 +2,6 @@
 import type { Command } from 'commander';
 import type { Report } from '../../../../software/builder/cache.ts';
 import { Armings, type InstallMachine } from '../../../install/arming.ts';
-import { folderOf } from '../../../install/folder.ts';
 import type { Enrollment } from '../../../install/welcome/describer.ts';
 import { Welcomes } from '../../../install/welcome/welcome.ts';
 
@@ -10,6 +9,8 @@ export interface InstallContext {
   json: boolean;
   /** Folder of the machines' configs, `<machine>.ign`; ours are made beside them. */
   configs: string;
+  /** Folder of the armings, and of what else is known about new machines. */
+  folder: string;
   mirror: { folder: string; url: string };
   tls: { certificate: string; key: string; ca: string };
   /** The workstation's address in the machines' network. */
@@ -28,6 +29,6 @@ export interface InstallContext {
 }
 export type Context = (command: Command) => InstallContext;
 
-export const armings = ({ configs, enrollment }: InstallContext): Armings =>
-  new Armings(folderOf(configs), enrollment.machines);
-export const welcomes = ({ configs }: InstallContext): Welcomes => new Welcomes(folderOf(configs));
+export const armings = ({ folder, enrollment }: InstallContext): Armings =>
+  new Armings(folder, enrollment.machines);
+export const welcomes = ({ folder }: InstallContext): Welcomes => new Welcomes(folder);

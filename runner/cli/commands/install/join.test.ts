@@ -13,13 +13,12 @@ import { replaceFile } from '../../../../base/replace-file.ts';
 import { proposePlan } from '../../../../lab/spec.ts';
 import { bookFolder, step } from '../../../book/testing/books.ts';
 import { Armings } from '../../../install/arming.ts';
-import { folderOf } from '../../../install/folder.ts';
 import { CHECKOUT, statePaths } from '../../../state.ts';
 
 test('it ends when no armed machine is left', async t => {
   const root = mkdtempSync(join(tmpdir(), 'kfs-once-'));
   t.after(() => rmSync(root, { recursive: true, force: true }));
-  const armings = new Armings(folderOf(join(root, 'os')));
+  const armings = new Armings(statePaths(root).install);
   const machine = await armings.arm(
     {
       ...{ name: 'n2', mac: '52:54:00:00:00:02', address: '192.0.2.12' },

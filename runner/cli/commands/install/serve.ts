@@ -5,7 +5,6 @@ import { onInterrupt } from '../../../../base/interrupt.ts';
 import { imageFolder, madeImage } from '../../../../software/os-image/build.ts';
 import { ensureLoaders } from '../../../../software/os-image/loaders.ts';
 import { areMade, BOOT_PARTS, installArguments, makeBootFiles } from '../../../install/boot-files.ts';
-import { folderOf } from '../../../install/folder.ts';
 import type { Expected } from '../../../install/pxe/expected.ts';
 import { type Starting, startFromNetwork } from '../../../install/pxe/serve.ts';
 import { describeRequest } from '../../../install/requests.ts';
@@ -79,7 +78,7 @@ async function serve(where: InstallContext, flags: ServeFlags): Promise<void> {
     void process.stdout.write(`${where.json ? JSON.stringify({ message, ...details }) : message}\n`);
   const asked = new Promise(done => onInterrupt(done));
   const server = await serveInstall({
-    folder: folderOf(where.configs),
+    folder: where.folder,
     planned: where.enrollment.machines,
     ownAddress: where.enrollment.ownAddress,
     configs,

@@ -2,7 +2,6 @@
 import { Postponed } from '../../../cluster/join/postponed.ts';
 import { Setbacks, setbackInWords } from '../../../cluster/join/setbacks.ts';
 import type { Arming } from '../../../install/arming.ts';
-import { folderOf } from '../../../install/folder.ts';
 import { describeRequest, Requests } from '../../../install/requests.ts';
 import { armings, type InstallContext, welcomes } from './context.ts';
 
@@ -12,13 +11,13 @@ export async function printStatus(where: InstallContext): Promise<void> {
     where.machines.map(async machine => ({ ...machine, ...(await all.of(machine)) })),
   );
   const welcome = await welcomes(where).now();
-  const requests = await new Requests(folderOf(where.configs)).all();
-  const postponed = await new Postponed(folderOf(where.configs)).of(machines.map(({ name }) => name));
+  const requests = await new Requests(where.folder).all();
+  const postponed = await new Postponed(where.folder).of(machines.map(({ name }) => name));
   const onTheirWay = machines.filter(
     ({ name, mac, handed }) =>
       handed?.joins || mac in welcome.joining || postponed.some(({ subject }) => subject === name),
   );
-  const stuck = new Setbacks(folderOf(where.configs)).of(onTheirWay.map(({ name }) => name));
+  const stuck = new Setbacks(where.folder).of(onTheirWay.map(({ name }) => name));
   const lines = machines.map(({ name, mac, armed, handed }) => {
     const setback = stuck.find(({ machine }) => machine === name);
     const state = armed ? `armed until ${armed.until}` : handed ? progressOf(handed) : 'not armed';

@@ -23,7 +23,7 @@ export function letMachinesJoin({ paths, json }: Globals, { runner, series }: Hu
   let last = '';
   const look = async () => {
     try {
-      const waiting = await waitingMachines(paths.os, runner.plan());
+      const waiting = await waitingMachines(paths, runner.plan());
       newcomers.begin(runner, await newcomers.due(waiting));
     } catch (error) {
       const told = formatError(error);

@@ -9,7 +9,7 @@ import { Book, keyOf } from '../../runner/run/subjects.ts';
 import { testPlan } from '../../runner/run/testing/book.ts';
 import { everythingDone } from '../../runner/run/testing/finished.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
-import { turnsAfterAdding, turnsOf } from './turns.ts';
+import { pastesAfterAdding, pastesOf } from './pastes.ts';
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
 const [ONE, THREE] = [testPlan(ALL), testPlan(ALL, ALL, ALL)];
@@ -30,10 +30,10 @@ for (const [added, before, now] of [
   ['two machines', ONE, THREE],
   ['a fourth machine', THREE, FOUR],
 ] as const) {
-  const turns = turnsAfterAdding(manifest.steps, before, now);
+  const pastes = pastesAfterAdding(manifest.steps, before, now);
 
   test(`after adding ${added}, the reader pastes every step that the runner would run`, () => {
-    const pasted = turns.map(({ step, subject }) => keyOf({ step: step.id, subject }));
+    const pasted = pastes.map(({ step, subject }) => keyOf({ step: step.id, subject }));
     const left = leftForRunner(before, now);
     assert.ok(left.length > 0);
     assert.deepEqual(
@@ -44,13 +44,13 @@ for (const [added, before, now] of [
 
   test(`after adding ${added}, the reader erases only disks of the added machines`, () => {
     assert.deepEqual(
-      [...new Set(turns.filter(({ step }) => step.destroys).map(({ subject }) => subject))],
+      [...new Set(pastes.filter(({ step }) => step.destroys).map(({ subject }) => subject))],
       now.machines.slice(before.machines.length).map(({ name }) => name),
     );
   });
 }
 
 test('of several ways, the reader takes one', () => {
-  const chosen = turnsOf(manifest.steps, ONE).flatMap(({ step }) => (step.either ? [step.id] : []));
+  const chosen = pastesOf(manifest.steps, ONE).flatMap(({ step }) => (step.either ? [step.id] : []));
   assert.deepEqual(chosen, ['software-build', 'trust-copies-rehearsed', 'proof-promises']);
 });

@@ -4,13 +4,13 @@ import type { Step } from '../../runner/book/manifest.ts';
 import type { Plan } from '../../runner/plan/plan.ts';
 import { subjectsOfStep } from '../../runner/run/subjects.ts';
 
-export interface Turn {
+export interface Paste {
   step: Step;
   subject: string;
 }
 
 /** Of several ways, the reader takes the first that was run by us. */
-export function turnsOf(steps: Step[], plan: Plan): Turn[] {
+export function pastesOf(steps: Step[], plan: Plan): Paste[] {
   const usual = steps.filter(step => !step.notRun);
   return usual
     .filter(step => !step.either || usual.find(({ either }) => either === step.either) === step)
@@ -18,7 +18,7 @@ export function turnsOf(steps: Step[], plan: Plan): Turn[] {
 }
 
 /** The second time through the same steps, after machines were added to the plan. */
-export const turnsAfterAdding = (steps: Step[], before: Plan, now: Plan): Turn[] =>
-  turnsOf(steps, now).filter(
+export const pastesAfterAdding = (steps: Step[], before: Plan, now: Plan): Paste[] =>
+  pastesOf(steps, now).filter(
     ({ step, subject }) => againForNewMachines(step) || !subjectsOfStep(step, before).includes(subject),
   );

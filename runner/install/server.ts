@@ -85,9 +85,12 @@ async function reply(request: IncomingMessage, options: InstallServerOptions): P
     return { status: 405, text: 'send the MAC addresses of your network cards with POST\n' };
   const macs =
     (await bodyOf(request, BODY_LIMIT)).toLowerCase().match(/\b([0-9a-f]{2}:){5}[0-9a-f]{2}\b/g) ?? [];
+  const arrived = new Date();
   const given = await decide(options, macs, from);
   const outcome = given.status === 200 ? 'handed out' : given.text.trim();
-  const asked = { at: new Date().toISOString(), from, macs, outcome };
+  // Of two simultaneous requests, the refused one must be the later one in the record.
+  const at = given.status === 200 ? arrived : new Date();
+  const asked = { at: at.toISOString(), from, macs, outcome };
   const full = given.machine ? { ...asked, machine: given.machine } : asked;
   await remember(full, given.arming, options);
   options.onRequest?.(full);

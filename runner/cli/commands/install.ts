@@ -46,6 +46,7 @@ export function register(program: Command): void {
       subnet: plan.network.subnet,
       report: progressLine(),
       machines: machinesOf(plan),
+      rolesOf: machine => plan.machines.find(({ name }) => name === machine)?.roles ?? [],
       enrollment: enrollmentOf(at),
       commandInLab: async () =>
         inLab && !process.env.STANDS_IN_FOR_WORKSTATION ? serveInLab(at) : undefined,

@@ -36,7 +36,7 @@ export function exitCodeOfRound({ results, stopped }: Round): number {
 export async function showSeries(
   runner: Runner,
   selection: Selection | undefined,
-  options: Omit<SeriesOptions, 'by' | 'signal'>,
+  options: Omit<SeriesOptions, 'by'>,
   shown: ShownFlags,
   context: Globals,
 ): Promise<Round> {
@@ -62,7 +62,7 @@ export async function showSeries(
   const asked = {
     by: 'cli',
     onStop: onSignal,
-    signal: interrupt.signal,
+    signal: AbortSignal.any([interrupt.signal, options.signal ?? interrupt.signal]),
     size: sizeOf(),
     unattended: !keys.attended,
   };

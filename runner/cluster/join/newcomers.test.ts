@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { Armings } from '../../install/arming.ts';
 import { machinesOf } from '../../install/machines.ts';
+import { Requests } from '../../install/requests.ts';
 import type { Facts, Machine } from '../../machine/machine.ts';
 import { type StepWords, testBook, testPlan } from '../../run/testing/book.ts';
 import { linesOf, openDesk, sideMachine, stateDir } from '../../run/testing/desk.ts';
@@ -65,10 +66,15 @@ async function installed(t: TestContext) {
   const look = async (more = {}, signal?: AbortSignal) => {
     const newcomers = new Newcomers({
       paths,
-      run: async (_runner, selection, _title, destroy) => {
+      run: async (_runner, selection, _title, { destroy, signal: halt }) => {
         erasable.push(destroy);
         return {
-          results: await runner.series(selection, { by: 'test', mode: 'run', destroy, signal }),
+          results: await runner.series(selection, {
+            by: 'test',
+            mode: 'run',
+            destroy,
+            signal: AbortSignal.any([halt, signal ?? halt]),
+          }),
           stopped: signal?.aborted ?? false,
         };
       },
@@ -241,4 +247,30 @@ test("a run of the reader's own takes its steps off the list, and a run of anoth
   await desk.run('list', 'n1');
   await forgetCaughtUp(runner, paths);
   assert.deepEqual(await waiting(), NOBODY);
+});
+
+test('the steps end when a second computer asks for the config, until the machine is installed again', async t => {
+  const { runner, paths, look, log, stuck, said } = await installed(t);
+  const request = (minute: number, outcome: string) =>
+    new Requests(paths.install).record({
+      ...{ at: new Date(minute * 60_000).toISOString(), from: '10.0.0.12' },
+      ...{ macs: [], machine: 'n2', outcome },
+    });
+  await request(1, 'handed out');
+  const unsubscribe = runner.subscribe((event, cell) =>
+    event.type === 'run.started' && cell?.step === 'config'
+      ? request(2, 'n2 has already received its config')
+      : undefined,
+  );
+  await look();
+  unsubscribe();
+  assert.deepEqual(log(), ['config n2']);
+  assert.match((await stuck())[0]!.reason, /another computer may have n2's host key/);
+  new Setbacks(paths.install).retryNow();
+  await look();
+  assert.deepEqual(log(), ['config n2'], 'another try changes nothing');
+  await request(3, 'handed out');
+  new Setbacks(paths.install).retryNow();
+  await look();
+  assert.equal(said.at(-1), 'n2 has joined the cluster');
 });

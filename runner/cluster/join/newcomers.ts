@@ -11,13 +11,19 @@ import type { Reach } from './answering.ts';
 import { Arrivals } from './arrivals.ts';
 import { makeConfigs } from './configs.ts';
 import { Postponed } from './postponed.ts';
+import { rivalOf } from './rivals.ts';
 import { Setbacks } from './setbacks.ts';
 import { type Waiting, waitingMachines } from './waiting.ts';
 
 export interface NewcomersOptions {
   paths: StatePaths;
-  /** Runs a selection and shows it. `destroy`: machines whose disks may be used. */
-  run(runner: Runner, selection: Selection, title: string, destroy: string[]): Promise<Round>;
+  /** Runs a selection and shows it. `destroy`: machines whose disks may be used. After `signal`, no further step begins. */
+  run(
+    runner: Runner,
+    selection: Selection,
+    title: string,
+    options: { destroy: string[]; signal: AbortSignal },
+  ): Promise<Round>;
   tell(line: string): void;
   /** Aborted when the program ends. The next one goes on with the machines at once. */
   signal?: AbortSignal;
@@ -145,12 +151,25 @@ export class Newcomers {
     const { paths, run } = this.#options;
     const { installed } = await waitingMachines(paths, runner.plan());
     const absent = [...off, ...installed.filter(name => !names.includes(name))];
-    return inRounds(
-      runner,
-      () => runner.joining(names, absent),
-      cells => run(runner, { what: [], cells }, title, names),
-      absent,
+    const halt = new AbortController();
+    let rival: Obstacle | undefined;
+    const lookForRival = async () => {
+      rival ??= await rivalOf(paths.install, names);
+      if (rival) halt.abort();
+    };
+    const round = async (cells: CellRef[]): Promise<Round> => {
+      await lookForRival();
+      if (rival) return { results: [], stopped: true };
+      return run(runner, { what: [], cells }, title, { destroy: names, signal: halt.signal });
+    };
+    // The real machine may ask minutes after the stranger, so each step is followed by another look.
+    const unsubscribe = runner.subscribe(({ type }) =>
+      type === 'run.finished' ? lookForRival() : undefined,
     );
+    const obstacle = await inRounds(runner, () => runner.joining(names, absent), round, absent).finally(
+      unsubscribe,
+    );
+    return rival ?? obstacle;
   }
 }
 

@@ -72,7 +72,9 @@ function registerArming(install: Command, context: Context): void {
         const arming = await armings(where).arm(machine, until, flags.join);
         new Setbacks(where.folder).forget(setback => setback.machine === name);
         const told = `${name} is armed for ${flags.minutes} minutes. If it starts over the network in this time, the installer overwrites ${machine.disk}.`;
-        print(where.json, arming, [told]);
+        const roles = where.rolesOf(name).filter(role => role === 'etcd' || role === 'control');
+        const warning = `With the ${roles.length > 1 ? 'roles' : 'role'} ${roles.join(' and ')}, the first computer that asks as ${name} gets keys that control your cluster. If you don't trust every device on your network: kfs install disarm ${name}, and use a stick.`;
+        print(where.json, arming, flags.join && roles.length > 0 ? [told, warning] : [told]);
       });
     });
   install

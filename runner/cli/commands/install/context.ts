@@ -4,6 +4,7 @@ import type { Report } from '../../../../software/builder/cache.ts';
 import { Armings, type InstallMachine } from '../../../install/arming.ts';
 import type { Enrollment } from '../../../install/welcome/describer.ts';
 import { Welcomes } from '../../../install/welcome/welcome.ts';
+import type { Role } from '../../../plan/plan.ts';
 
 export interface InstallContext {
   json: boolean;
@@ -19,6 +20,7 @@ export interface InstallContext {
   subnet: string;
   report: Report;
   machines: InstallMachine[];
+  rolesOf(machine: string): Role[];
   enrollment: Enrollment;
   /** The command to be run instead of this one where the machines' network is not this computer's: in a lab. */
   commandInLab(): Promise<string[] | undefined>;

@@ -27,10 +27,10 @@ async function letJoin(at: Globals, once: boolean): Promise<number> {
     once,
     tell,
     signal: interrupt.signal,
-    run: async (runner, selection, title, destroy) => {
+    run: async (runner, selection, title, options) => {
       if (interrupt.signal.aborted) return { results: [], stopped: true };
       tell(title);
-      const round = await showSeries(runner, selection, { mode: 'run', destroy }, {}, at);
+      const round = await showSeries(runner, selection, { mode: 'run', ...options }, {}, at);
       if (round.stopped) interrupt.abort();
       return round;
     },

@@ -15,8 +15,13 @@ export function letMachinesJoin({ paths, json }: Globals, { runner, series }: Hu
   const newcomers = new Newcomers({
     paths,
     signal: ended.signal,
-    run: (_runner, selection, title, destroy) =>
-      series.queue(selection, title, { by: 'page', mode: 'run', destroy, signal: ended.signal }),
+    run: (_runner, selection, title, { destroy, signal }) =>
+      series.queue(selection, title, {
+        by: 'page',
+        mode: 'run',
+        destroy,
+        signal: AbortSignal.any([ended.signal, signal]),
+      }),
     tell,
   });
   let timer: NodeJS.Timeout;

@@ -1,0 +1,21 @@
+/**
+ * A machine proves itself only by the host key in its config. If two computers asked for that config, the one that answers
+ * may be a stranger's, and the steps would give it the cluster's keys.
+ */
+import { Requests } from '../../install/requests.ts';
+import type { Obstacle } from '../../run/rounds.ts';
+
+/** Lasts until the machine has received a config again. */
+export async function rivalOf(folder: string, names: string[]): Promise<Obstacle | undefined> {
+  const all = await new Requests(folder).all();
+  for (const name of names) {
+    const own = all.filter(({ machine }) => machine === name);
+    const handed = own.findLast(({ outcome }) => outcome === 'handed out');
+    const rival = handed && own.find(asked => asked.outcome !== 'handed out' && asked.at >= handed.at);
+    if (!rival) continue;
+    const what = `${name}'s config went to ${handed.from}, and ${rival.from} asked for it again at ${rival.at}, so another computer may have ${name}'s host key`;
+    const next = `give ${name} a new host key and arm it again, as "Attackers on your network" in the chapter "Zero touch" describes`;
+    return { kind: 'stuck', reason: `${what}: ${next}` };
+  }
+  return undefined;
+}

@@ -51,7 +51,7 @@ test('while nobody is welcome, a new machine changes nothing', async t => {
 test('a welcome machine gets the next name and address, a worker’s roles, and is armed when it has a config', async t => {
   const { describe, plan, armings, welcomes, said } = workstation(t);
   await welcomes.begin(1, soon());
-  const text = description(NEW, disk('sda'), disk('sdb'), disk('sdc', 'used'));
+  const text = description(NEW, disk('sda'), disk('sdb'));
   const first = await describe(text, '192.0.2.9');
   assert.deepEqual(first, { status: 202, text: 'this machine is n2 now, and waits for its config\n' });
   assert.match(
@@ -95,13 +95,18 @@ test('of two that ask at once, one is the last that may join', async t => {
   assert.equal(plan().machines.length, 2);
 });
 
-test('a machine with somebody’s data does not join, and is told why', async t => {
+test('a machine with somebody’s data is told why it may not join, and gets no installer again', async t => {
   const { describe, plan, welcomes } = workstation(t);
   await welcomes.begin(1, soon());
-  const { status, text } = await describe(description(NEW, disk('sda', 'used')), '192.0.2.9');
+  const pc = description(NEW, disk('sda', 'used'), disk('sdb'));
+  const { status, text } = await describe(pc, '192.0.2.9');
   assert.equal(status, 409);
-  assert.match(text, /no empty disk .*\/dev\/sda, 20 GiB, in use/);
+  assert.match(text, /isn't empty.*\/dev\/sda, 20 GiB, in use/);
   assert.deepEqual([plan().machines.length, (await welcomes.now()).left], [1, 1]);
+  assert.deepEqual((await welcomes.now()).turnedAway, [NEW]);
+  assert.equal((await describe(pc, '192.0.2.9')).status, 200, 'it is told to reboot only once');
+  await welcomes.begin(1, soon());
+  assert.equal((await describe(description(NEW, disk('sda')), '192.0.2.9')).status, 202);
 });
 
 test('after its time nobody is welcome', async t => {

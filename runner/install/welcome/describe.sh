@@ -1,7 +1,8 @@
 #!/bin/bash
 # describe.sh: runs before the installer, in its initial RAM disk. Tells the workstation this machine's network cards and
 # disks. If the machine is expected, there is nothing more to do. If unknown machines are welcome, it waits until it has
-# a name and a config. Whatever goes wrong here is for the installer to say, which asks the same workstation.
+# a name and a config. A PC that can't join reboots, and then gets no answer, so it starts from its own disk. Whatever
+# goes wrong here is for the installer to say, which asks the same workstation.
 set -uo pipefail
 source /usr/lib/kfs/kfs-disk.sh
 say() { echo "kfs-install: [$(cut -d. -f1 /proc/uptime) s] $*" | /usr/sbin/kfs-consoles; }
@@ -13,7 +14,12 @@ systemctl start systemd-networkd.service
 date=$(curl --silent --insecure --head --connect-timeout 10 --retry 20 --retry-delay 3 --retry-connrefused "$url" |
   sed -n 's/^[Dd]ate: //p' | tr -d '\r')
 [[ -n $date ]] || exit 0
-/usr/sbin/kfs-clock "$(date --date="$date" +%s)"
+# Certificates need a clock that isn't behind. The hardware's clock stays as it is until we know that the PC is ours.
+behind=false
+if (($(date +%s) < $(date --date="$date" +%s))); then
+  behind=true
+  date --utc --set="$date" >/dev/null
+fi
 
 # The name with the serial number is the disk's own, in whichever order the disks are found.
 name_of() {
@@ -42,7 +48,13 @@ while true; do
   code=$(curl --silent --proto '=https' --cacert /etc/kfs/services-ca.crt --connect-timeout 10 --retry 20 \
     --retry-delay 3 --retry-connrefused --data-binary @/run/kfs-description --output /run/kfs-answer \
     --write-out '%{http_code}' "$url/describe") || code=none
-  if [[ $code == 202 ]]; then
+  if [[ $code == 409 ]]; then
+    say "$(</run/kfs-answer)"
+    say "nothing was changed, and this computer now restarts"
+    # Time to read this, and for the workstation to stop answering.
+    sleep 10
+    systemctl reboot --force
+  elif [[ $code == 202 ]]; then
     if [[ $(</run/kfs-answer) != "$said" ]]; then
       said=$(</run/kfs-answer)
       say "$said"
@@ -53,4 +65,5 @@ while true; do
   fi
   sleep 3
 done
+if $behind && [[ -e /dev/rtc0 ]]; then hwclock --systohc --utc; fi
 exit 0

@@ -1,7 +1,7 @@
 /**
  * Answers a machine that has described itself. If unknown machines are welcome, it gets a name, an address, and disks in
- * the plan, and waits until its config is made; then it is armed like any other. All others are sent on to the
- * installer, which asks whether they are armed.
+ * the plan, and waits until its config is made; then it is armed like any other. A PC that can't join is sent back to
+ * its own disk. All others are sent on to the installer, which asks whether they are armed.
  */
 import { readFile, stat } from 'node:fs/promises';
 import type { Armings, InstallMachine } from '../arming.ts';
@@ -10,7 +10,7 @@ import { type Chosen, chooseDisks, type FoundDisk, parseDisks } from './disks.ts
 import type { Welcomes } from './welcome.ts';
 
 export interface Answer {
-  /** 200: go on and ask for your config; 202: wait and ask again; 409: you can't join. */
+  /** 200: go on and ask for your config; 202: wait and ask again; 409: you can't join, so reboot. */
   status: 200 | 202 | 409;
   text: string;
 }
@@ -61,9 +61,11 @@ async function judge(
   const macs = [...text.matchAll(/^card ((?:[0-9a-f]{2}:){5}[0-9a-f]{2})$/gm)].map(match => match[1]!);
   const mac = (await cardAt(from)) ?? macs[0];
   if (!mac || !macs.includes(mac)) return GO_ON;
-  const { left, joining } = await options.welcomes.now();
+  const { until, joining, turnedAway = [] } = await options.welcomes.now();
   const machine = options.enrollment.machines().find(each => macs.includes(each.mac));
-  if (!machine) return left > 0 ? join(mac, parseDisks(text), options) : GO_ON;
+  // A PC that comes back has got the installer from somebody else, and would reboot for ever.
+  const isWelcome = Date.now() <= Date.parse(until) && !turnedAway.includes(mac);
+  if (!machine) return isWelcome ? join(mac, parseDisks(text), options) : GO_ON;
   const since = joining[machine.mac];
   if (!since) return GO_ON;
   if (!(await configs.has(machine.name, since))) return waiting(machine);
@@ -80,7 +82,8 @@ async function join(mac: string, disks: FoundDisk[], options: DescriberOptions):
   const { enrollment, welcomes, tell } = options;
   const chosen = chooseDisks(disks);
   if (typeof chosen === 'string') {
-    tell(`a new machine (${mac}) can't join: ${chosen}`);
+    await welcomes.turnAway(mac);
+    tell(`a new machine (${mac}) can't join, and goes on to its own disk: ${chosen}`);
     return { status: 409, text: `this machine can't join: ${chosen}\n` };
   }
   const machine = await welcomes.join(mac, () => enrollment.enroll({ ...chosen, mac }));

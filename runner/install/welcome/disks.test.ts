@@ -29,10 +29,10 @@ test('a hard disk does where there is no flash disk', () => {
   });
 });
 
-test('a disk with anything on it is nobody’s: neither system nor data', () => {
+test('a PC with anything on one disk keeps its empty disks, too', () => {
   const used = disk('PHOTOS', 500, { empty: false });
-  assert.deepEqual(chooseDisks([used, disk('NEW', 20)]), { disk: '/dev/disk/by-serial/NEW', data: [] });
-  assert.match(chooseDisks([used]) as string, /no empty disk of 16 GiB .*PHOTOS, 500 GiB, in use/);
+  assert.match(chooseDisks([used, disk('NEW', 20)]) as string, /isn't empty.*PHOTOS, 500 GiB, in use/);
+  assert.match(chooseDisks([disk('SMALL', 8)]) as string, /no empty disk of 16 GiB/);
   assert.match(chooseDisks([]) as string, /no disk at all/);
 });
 

@@ -25,17 +25,18 @@ const SYSTEM = 16 * GIB;
 const DATA = 8 * GIB;
 
 /**
- * Only empty disks count. The system gets the smallest flash disk that is large enough, or else the smallest hard disk.
- * All other empty disks are for data. A text says why there is no choice.
+ * All disks must be empty. The system gets the smallest flash disk that is large enough, or else the smallest hard disk.
+ * The other disks are for data. A text says why there is no choice.
  */
 export function chooseDisks(disks: FoundDisk[]): Chosen | string {
-  const empty = disks.filter(disk => disk.empty);
-  const [system] = empty
+  if (disks.some(disk => !disk.empty))
+    return `it has a disk that isn't empty, so it may be somebody's PC (${listed(disks)})`;
+  const [system] = disks
     .filter(({ size, sector }) => size >= SYSTEM && sector === 512)
     .sort((a, b) => Number(a.turns) - Number(b.turns) || a.size - b.size || (a.path < b.path ? -1 : 1));
   if (!system)
     return `it has no empty disk of ${SYSTEM / GIB} GiB with sectors of 512 bytes (${listed(disks)})`;
-  const data = empty.filter(disk => disk !== system && disk.size >= DATA).map(({ path }) => path);
+  const data = disks.filter(disk => disk !== system && disk.size >= DATA).map(({ path }) => path);
   return { disk: system.path, data: data.sort() };
 }
 //#endregion

@@ -15,6 +15,8 @@ const welcomeSchema = z.object({
   until: z.iso.datetime(),
   /** Those that have joined and have no config yet: MAC address to the moment. */
   joining: z.record(z.string(), z.iso.datetime()),
+  /** MAC addresses of PCs that can't join. They get no installer for the rest of this welcome. */
+  turnedAway: z.array(z.string()).optional(),
 });
 export type Welcome = z.infer<typeof welcomeSchema>;
 
@@ -22,6 +24,9 @@ const NOBODY: Welcome = { left: 0, until: new Date(0).toISOString(), joining: {}
 
 /** A machine that comes back later than this may have data on the disks that were empty. The reader has to arm it. */
 const GRACE_MS = 24 * 3_600_000;
+
+/** Anybody can make up MAC addresses, and each is a line in dnsmasq's configuration. */
+const MOST_TURNED_AWAY = 256;
 
 export class Welcomes {
   readonly #file: string;
@@ -61,6 +66,13 @@ export class Welcomes {
         throw error;
       }
     });
+  }
+
+  async turnAway(mac: string): Promise<void> {
+    await this.#change(({ turnedAway = [], ...welcome }) => ({
+      ...welcome,
+      turnedAway: [...turnedAway, mac].slice(-MOST_TURNED_AWAY),
+    }));
   }
 
   async leave(mac: string): Promise<void> {

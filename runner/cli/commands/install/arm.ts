@@ -98,7 +98,7 @@ function registerWelcome(install: Command, context: Context): void {
   install
     .command('welcome <count>')
     .description(
-      "let so many machines that the plan doesn't have join it, each with an empty disk (0: no more)",
+      "let so many machines that the plan doesn't have join it, if all their disks are empty (0: no more)",
     )
     .option('--for <duration>', 'how long they may come, such as 30m or 1h', '1h')
     .action(async (text: string, flags: { for: string }, command: Command) => {
@@ -118,7 +118,7 @@ function registerWelcome(install: Command, context: Context): void {
         const told =
           count === 0
             ? 'unknown machines may no longer join'
-            : `${count === 1 ? 'one unknown machine' : `${count} unknown machines`} may join the plan by starting from the network, until ${welcome.until}. Only empty disks are used. kfs install serve --boot must be running.`;
+            : `${count === 1 ? 'one unknown machine' : `${count} unknown machines`} may join the plan by starting from the network, until ${welcome.until}. Any PC whose disks are all empty will be installed. kfs install serve --boot must be running.`;
         print(where.json, welcome, [told]);
       });
     });

@@ -131,11 +131,11 @@ async function startMachines(
 }
 
 async function expectedNow(where: InstallContext): Promise<Expected> {
-  const { left, joining } = await welcomes(where).now();
+  const { left, joining, turnedAway = [] } = await welcomes(where).now();
   const armed = await armings(where).expected();
   // This runs every second, so it reads the plan only when it has to.
   if (left <= 0 && Object.keys(joining).length === 0) return { macs: armed };
   const known = where.enrollment.machines().map(({ mac }) => mac);
   const macs = [...armed, ...Object.keys(joining).filter(mac => known.includes(mac))];
-  return left > 0 ? { macs, known } : { macs };
+  return left > 0 ? { macs, known: [...new Set([...known, ...turnedAway])] } : { macs };
 }

@@ -34,7 +34,7 @@ test('every device can renew its address at the address that moves, and an armed
   t.after(() => rmSync(cwd, { recursive: true }));
   const { text } = (await compileBook(CHECKOUT)).steps.find(({ id }) => id === 'dhcp-server')!;
   const place = { address: API, port: 8081, subnet: PLAN.KFS_SUBNET };
-  writeFileSync(join(cwd, 'boot.conf'), dhcpConfig(place, { macs: [ARMED] }).replace(/^user=.*/m, ''));
+  writeFileSync(join(cwd, 'boot.conf'), dhcpConfig(place, { macs: [ARMED] }));
   const script = `
     ip address add ${API}/32 dev wire
     # Of the step, only its files are needed, without the machine's directories.

@@ -1,4 +1,5 @@
 /** Runs dnsmasq for as long as we live: it needs root's ports, and it must be silent when nobody looks after it. */
+import { existsSync, readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { execa, execaSync } from 'execa';
@@ -45,9 +46,9 @@ export const DNSMASQ = {
 export async function startDnsmasq(config: string, onLine: (line: string) => void): Promise<Dnsmasq> {
   await ensurePackages([DNSMASQ]);
   const prefix = asRoot();
-  // As root it stays who it is, which may be the only user in its namespace; otherwise its configuration names us.
-  const mode = prefix.length > 0 ? '--keep-in-foreground' : '--no-daemon';
-  const dnsmasq = [findProgram('dnsmasq')!, mode, `--conf-file=${config}`, '--pid-file='];
+  // It reads packets from anybody, so it must be neither root nor the owner of the keys once it has its ports.
+  const mode = canChangeUser() ? ['--keep-in-foreground', '--user=nobody'] : ['--no-daemon'];
+  const dnsmasq = [findProgram('dnsmasq')!, ...mode, `--conf-file=${config}`, '--pid-file='];
   const [program, ...words] = [...prefix, 'sh', '-c', GUARD, 'kfs-dnsmasq', ...dnsmasq];
   // A signal would end only the guard. The end of its input ends dnsmasq too.
   const child = execa(program!, words, { buffer: false, reject: false, cleanup: false });
@@ -62,6 +63,20 @@ export async function startDnsmasq(config: string, onLine: (line: string) => voi
       await ended;
     },
   };
+}
+
+const NOBODY = 65_534;
+
+/** False in a user namespace that has only one user, such as a lab's. */
+function canChangeUser(): boolean {
+  if (!existsSync('/proc/self/uid_map')) return true;
+  const read = (name: string) => readFileSync(`/proc/self/${name}`, 'utf8').trim();
+  const hasNobody = (map: string) =>
+    read(map)
+      .split('\n')
+      .map(line => line.trim().split(/\s+/).map(Number))
+      .some(([first = 0, , count = 0]) => first <= NOBODY && NOBODY < first + count);
+  return read('setgroups') === 'allow' && hasNobody('uid_map') && hasNobody('gid_map');
 }
 
 /** How a command is run as root: sudo may ask for a password, once, and here. */

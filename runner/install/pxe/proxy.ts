@@ -6,7 +6,6 @@
  * (dnsmasq could read a file of machines again, but when one of them has a tag, version 2.90 crashes over it.)
  */
 import { isIPv4 } from 'node:net';
-import { userInfo } from 'node:os';
 import { KfsError } from '../../../base/errors.ts';
 import { type Expected, expectedHosts } from './expected.ts';
 import { authority, type Place } from './scripts.ts';
@@ -35,29 +34,16 @@ export function dhcpConfig(options: ProxyOptions, expected: Expected): string {
   ]);
 }
 
-/** `loaders` is the folder of the boot loaders. */
+/** `loaders` is the folder of the boot loaders, with a name that needs no quotes. */
 export const tftpConfig = ({ address }: Place, loaders: string): string =>
-  text([...COMMON, `listen-address=${address}`, 'enable-tftp', `tftp-root=${quoted(loaders)}`]);
+  text([...COMMON, `listen-address=${address}`, 'enable-tftp', `tftp-root=${loaders}`]);
 
-/** dnsmasq reads files after it has its ports: then it is us. */
-function text(lines: string[]): string {
-  const user = process.getuid?.() === 0 ? [] : [`user=${quoted(userInfo().username)}`];
-  return `${[...lines, ...user].join('\n')}\n`;
-}
+const text = (lines: string[]): string => `${lines.join('\n')}\n`;
 
 function base(subnet: string): string {
   const address = subnet.split('/')[0] ?? '';
   if (isIPv4(address)) return address;
   throw new KfsError('plan-invalid', `${subnet} isn't an IPv4 network`, {
     next: 'correct network.subnet in the plan',
-  });
-}
-
-/** As dnsmasq reads it: a comma or a hash in the name of a folder would mean something else to it. */
-export function quoted(text: string): string {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is refused
-  if (!/[\x00-\x1f]/.test(text)) return `"${text.replace(/["\\]/g, '\\$&')}"`;
-  throw new KfsError('host-unsupported', `${JSON.stringify(text)} contains a control character`, {
-    next: 'use a state directory with another name: kfs --state DIR',
   });
 }

@@ -23,10 +23,11 @@ interface Scene {
   kernelOfWelcome: string;
   said: string[];
   restarted: string[];
+  users: string[];
 }
 
 describe('a machine that starts from the network', { skip: noWire, timeout: 300_000 }, () => {
-  // A comma and a hash mean something in dnsmasq's configuration.
+  // Only its owner may enter it, and a comma and a hash mean something in dnsmasq's configuration.
   const folder = mkdtempSync(join(tmpdir(), 'kfs-pxe, "#1" '));
   let scene: Scene;
 
@@ -73,6 +74,11 @@ describe('a machine that starts from the network', { skip: noWire, timeout: 300_
     );
     assert.equal(kernel, 'this is vmlinuz');
     assert.match(outside, /^failed/);
+  });
+
+  const skip = process.getuid?.() !== 0 && "the test's namespace has only one user";
+  test("is answered by servers that can't read the keys", { skip }, () => {
+    assert.deepEqual(scene.users, ['nobody', 'nobody']);
   });
 
   test('is answered by a server that can be started again before it has begun', () => {

@@ -3,8 +3,7 @@
  * Who is expected is looked up each second, so `kfs install arm` in another terminal is enough, and a machine that has
  * received its config is no longer answered.
  */
-import { copyFile, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { chmod, copyFile, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { KfsError } from '../../../base/errors.ts';
 import { NETWORK_LOADERS } from '../../../software/os-image/loaders.ts';
@@ -39,7 +38,8 @@ export interface Starting {
 }
 
 export async function startFromNetwork(options: StartOptions): Promise<Starting> {
-  const run = await mkdtemp(join(tmpdir(), 'kfs-pxe-'));
+  // dnsmasq runs as `nobody`, who may not get into the reader's TMPDIR.
+  const run = await mkdtemp('/tmp/kfs-pxe-');
   const [loaders, dhcp, tftp] = ['loaders', 'dhcp.conf', 'tftp.conf'].map(name => join(run, name)) as Three;
   let expected = await options.expected();
   const tell = tellerOf(options);
@@ -65,6 +65,7 @@ export async function startFromNetwork(options: StartOptions): Promise<Starting>
   };
   try {
     await putLoaders(options, loaders);
+    await chmod(run, 0o711);
     await writeFile(dhcp, dhcpConfig(options, expected));
     await writeFile(tftp, tftpConfig(options, loaders));
     for (const config of [dhcp, tftp]) servers.push(await startDnsmasq(config, tell.dnsmasq));
@@ -84,6 +85,8 @@ async function putLoaders(options: StartOptions, folder: string): Promise<void> 
   await mkdir(dirname(join(folder, GRUB_FIRST_PATH)), { recursive: true });
   for (const name of NETWORK_LOADERS) await copyFile(join(options.loaders, name), join(folder, name));
   await writeFile(join(folder, GRUB_FIRST_PATH), grubFirst(options));
+  for (const name of ['.', dirname(GRUB_FIRST_PATH)]) await chmod(join(folder, name), 0o755);
+  for (const name of [...NETWORK_LOADERS, GRUB_FIRST_PATH]) await chmod(join(folder, name), 0o644);
 }
 
 async function gone(dnsmasq: Dnsmasq): Promise<never> {

@@ -1,6 +1,6 @@
 /** Inside the network of `wire.sh`: the real service, and a machine that asks it. Prints what the machine was told. */
 import { execFile } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -38,7 +38,7 @@ const fetched = (url: string) => there('curl', '--silent', '--fail', '--max-time
 /** What became of a server that was often started again, sometimes before it could handle signals, and its last status. */
 async function restarted(): Promise<string[]> {
   const config = join(folder, 'nothing.conf');
-  writeFileSync(config, 'port=0\n');
+  writeFileSync(config, 'port=0\nlog-facility=-\n');
   const server = await startDnsmasq(config, () => {});
   const ended = server.ended.then(status => `ended with status ${status}`);
   for (let delay = 0; delay < 20; delay++) {
@@ -50,6 +50,7 @@ async function restarted(): Promise<string[]> {
   return [became, await ended];
 }
 
+process.umask(0o077);
 mkdirSync(folder, { recursive: true });
 for (const name of [...Object.keys(LOADERS), 'vmlinuz', 'initrd'])
   writeFileSync(join(folder, name), `this is ${name}`);
@@ -80,6 +81,21 @@ expected = { macs: [], known: [N1] };
 const afterwards = await settled(`${N1}/7`, false);
 const welcome = await settled(`${N2}/7`, true);
 const kernelOfWelcome = await at(`expected/${N2}/vmlinuz`);
+const ours = readlinkSync('/proc/self/ns/net').replace(/\D/g, '');
+const users = (await run('ps', ['-C', 'dnsmasq', '-o', 'netns=,user='])).stdout
+  .split('\n')
+  .flatMap(line => (line.trim().startsWith(`${ours} `) ? line.trim().split(/ +/).slice(1) : []));
 await service.close();
-const scene = { before, kernelBefore, armed, other, files, afterwards, welcome, kernelOfWelcome, said };
+const scene = {
+  users,
+  before,
+  kernelBefore,
+  armed,
+  other,
+  files,
+  afterwards,
+  welcome,
+  kernelOfWelcome,
+  said,
+};
 process.stdout.write(JSON.stringify({ ...scene, restarted: await restarted() }));

@@ -29,6 +29,7 @@ export function register(program: Command): void {
     return {
       json,
       configs: paths.os,
+      folder: paths.install,
       mirror: {
         folder: paths.mirror,
         // A server runs for long, and the plan may change meanwhile.
@@ -45,6 +46,7 @@ export function register(program: Command): void {
       subnet: plan.network.subnet,
       report: progressLine(),
       machines: machinesOf(plan),
+      rolesOf: machine => plan.machines.find(({ name }) => name === machine)?.roles ?? [],
       enrollment: enrollmentOf(at),
       commandInLab: async () =>
         inLab && !process.env.STANDS_IN_FOR_WORKSTATION ? serveInLab(at) : undefined,

@@ -8,7 +8,6 @@ import { KfsError } from '../../../../base/errors.ts';
 import { IMAGE_PATH } from '../../../../software/os-image/place.ts';
 import { Setbacks } from '../../../cluster/join/setbacks.ts';
 import type { InstallMachine } from '../../../install/arming.ts';
-import { folderOf } from '../../../install/folder.ts';
 import { handTerminal } from '../../terminal/foreground.ts';
 import { armings, type Context, type InstallContext, welcomes } from './context.ts';
 import { registerServing } from './serve.ts';
@@ -71,9 +70,11 @@ function registerArming(install: Command, context: Context): void {
         await makeReady(where, machine);
         const until = new Date(Date.now() + flags.minutes * 60_000);
         const arming = await armings(where).arm(machine, until, flags.join);
-        new Setbacks(folderOf(where.configs)).forget(setback => setback.machine === name);
+        new Setbacks(where.folder).forget(setback => setback.machine === name);
         const told = `${name} is armed for ${flags.minutes} minutes. If it starts over the network in this time, the installer overwrites ${machine.disk}.`;
-        print(where.json, arming, [told]);
+        const roles = where.rolesOf(name).filter(role => role === 'etcd' || role === 'control');
+        const warning = `With the ${roles.length > 1 ? 'roles' : 'role'} ${roles.join(' and ')}, the first computer that asks as ${name} gets keys that control your cluster. If you don't trust every device on your network: kfs install disarm ${name}, and use a stick.`;
+        print(where.json, arming, flags.join && roles.length > 0 ? [told, warning] : [told]);
       });
     });
   install
@@ -97,7 +98,7 @@ function registerWelcome(install: Command, context: Context): void {
   install
     .command('welcome <count>')
     .description(
-      "let so many machines that the plan doesn't have join it, each with an empty disk (0: no more)",
+      "let so many machines that the plan doesn't have join it, if all their disks are empty (0: no more)",
     )
     .option('--for <duration>', 'how long they may come, such as 30m or 1h', '1h')
     .action(async (text: string, flags: { for: string }, command: Command) => {
@@ -117,7 +118,7 @@ function registerWelcome(install: Command, context: Context): void {
         const told =
           count === 0
             ? 'unknown machines may no longer join'
-            : `${count === 1 ? 'one unknown machine' : `${count} unknown machines`} may join the plan by starting from the network, until ${welcome.until}. Only empty disks are used. kfs install serve --boot must be running.`;
+            : `${count === 1 ? 'one unknown machine' : `${count} unknown machines`} may join the plan by starting from the network, until ${welcome.until}. Any PC whose disks are all empty will be installed. kfs install serve --boot must be running.`;
         print(where.json, welcome, [told]);
       });
     });

@@ -5,7 +5,6 @@ import { onInterrupt } from '../../../../base/interrupt.ts';
 import { imageFolder, madeImage } from '../../../../software/os-image/build.ts';
 import { ensureLoaders } from '../../../../software/os-image/loaders.ts';
 import { areMade, BOOT_PARTS, installArguments, makeBootFiles } from '../../../install/boot-files.ts';
-import { folderOf } from '../../../install/folder.ts';
 import type { Expected } from '../../../install/pxe/expected.ts';
 import { type Starting, startFromNetwork } from '../../../install/pxe/serve.ts';
 import { describeRequest } from '../../../install/requests.ts';
@@ -79,7 +78,7 @@ async function serve(where: InstallContext, flags: ServeFlags): Promise<void> {
     void process.stdout.write(`${where.json ? JSON.stringify({ message, ...details }) : message}\n`);
   const asked = new Promise(done => onInterrupt(done));
   const server = await serveInstall({
-    folder: folderOf(where.configs),
+    folder: where.folder,
     planned: where.enrollment.machines,
     ownAddress: where.enrollment.ownAddress,
     configs,
@@ -132,11 +131,11 @@ async function startMachines(
 }
 
 async function expectedNow(where: InstallContext): Promise<Expected> {
-  const { left, joining } = await welcomes(where).now();
+  const { left, joining, turnedAway = [] } = await welcomes(where).now();
   const armed = await armings(where).expected();
   // This runs every second, so it reads the plan only when it has to.
   if (left <= 0 && Object.keys(joining).length === 0) return { macs: armed };
   const known = where.enrollment.machines().map(({ mac }) => mac);
   const macs = [...armed, ...Object.keys(joining).filter(mac => known.includes(mac))];
-  return left > 0 ? { macs, known } : { macs };
+  return left > 0 ? { macs, known: [...new Set([...known, ...turnedAway])] } : { macs };
 }

@@ -59,6 +59,11 @@ test('the range for other devices and the time server are left out', () => {
   assert.equal(nextMachines(plan(text), [MAC])[0]?.address, '192.0.2.101');
 });
 
+test('a reserved address is left out', () => {
+  const nas = '  reservations: [{ name: nas, mac: 02:00:00:00:00:09, address: 192.0.2.22 }]\napi:';
+  assert.equal(nextMachines(plan(replaced(ONE, 'api:', nas)), [MAC])[0]?.address, '192.0.2.23');
+});
+
 test('what a later machine of the same command asks for is left to it', () => {
   const [first] = nextMachines(LAB, [
     {},

@@ -21,7 +21,9 @@ export function nextMachines(plan: Plan, given: Partial<WrittenMachine>[]): Writ
     plan.api.address,
     ...plan.network.dns,
     ...plan.network.time,
-    ...[...plan.machines, ...given].flatMap(({ address }) => address ?? []),
+    ...[...plan.machines, ...(plan.network.reservations ?? []), ...given].flatMap(
+      ({ address }) => address ?? [],
+    ),
   ]);
   const joined: WrittenMachine[] = [];
   for (const machine of given) {

@@ -43,6 +43,8 @@ export interface Plan {
     workstation: string;
     /** Addresses for everybody else, `FIRST-LAST`, where the cluster serves DHCP. */
     devices?: string | undefined;
+    /** Devices that always get the same address from the cluster's DHCP server. */
+    reservations?: { name: string; mac: string; address: string }[] | undefined;
   };
   pods: string;
   services: string;

@@ -20,6 +20,12 @@ import {
 import { type Plan, ROLES } from './plan.ts';
 import { COMPONENTS, type Component, meantVersions, VERSIONS } from './versions.ts';
 
+const reservation = z.strictObject({
+  name: label.describe("The device's name on your network, a DNS label."),
+  mac: mac.describe("The MAC address of the device's network card."),
+  address: address.describe('The address that the device always gets.'),
+});
+
 const network = z
   .strictObject({
     subnet: range.describe(
@@ -45,6 +51,12 @@ const network = z
       .optional()
       .describe(
         'Addresses for all other devices on your network, such as `192.168.1.100-192.168.1.199`. With this field, the cluster assigns addresses in place of your router, as the appendix about DHCP describes.',
+      ),
+    reservations: z
+      .array(reservation)
+      .optional()
+      .describe(
+        'Devices that always get the same address while the cluster assigns addresses: your workstation, and every other device with a static lease in your router.',
       ),
   })
   .describe('Your existing network. It needs only a router that assigns static leases.');

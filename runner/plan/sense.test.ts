@@ -3,6 +3,15 @@ import { test } from 'node:test';
 import { parsePlan } from './load.ts';
 import { ONE, replaced, THREE } from './testing/plans.ts';
 
+/** The first reservation is in line 7. */
+const reserving = (...reservations: [name: string, mac: string, address: string][]) => {
+  const lines = reservations.map(
+    ([name, mac, to]) => `    - { name: ${name}, mac: ${mac}, address: ${to} }\n`,
+  );
+  return replaced(ONE, 'api:', `  reservations:\n${lines.join('')}api:`);
+};
+const CARD = '02:00:00:00:00:09';
+
 /** Each a plan that is right but for one line, and the line and words by which it must be found. */
 const BAD: [why: string, text: string, line: number, what: RegExp][] = [
   ['pods in the subnet', `${ONE}pods: 192.0.2.0/23\n`, 15, /the pod range .* overlaps the subnet/],
@@ -67,6 +76,15 @@ const BAD: [why: string, text: string, line: number, what: RegExp][] = [
     replaced(ONE, 'workstation: 192.0.2.10', 'devices: 10.77.0.1-10.77.0.9\n  workstation: 192.0.2.10'),
     5,
     /isn't inside the subnet/,
+  ],
+  ['a reservation outside the subnet', reserving(['nas', CARD, '10.1.1.1']), 7, /no device in the subnet/],
+  ["a reservation of the API's address", reserving(['nas', CARD, '192.0.2.20']), 7, /the address of the API/],
+  ["a reservation of a machine's address", reserving(['nas', CARD, '192.0.2.21']), 7, /so has n1/],
+  [
+    'two reservations for one card',
+    reserving(['nas', CARD, '192.0.2.5'], ['tv', CARD, '192.0.2.6']),
+    8,
+    /MAC address .* so has nas/,
   ],
   ['a machine in the pod range', replaced(ONE, '192.0.2.21', '10.244.0.5'), 11, /n1 .* in the pod range/],
   [
@@ -262,6 +280,7 @@ for (const [why, text, line, what] of BAD) {
 const GOOD: [why: string, text: string][] = [
   ['one machine with every role', ONE],
   ['three machines with every role', THREE],
+  ['a reservation for the workstation', reserving(['desk', CARD, '192.0.2.10'])],
   ['a second machine that only runs pods', nodeSecond()],
   ['the API at the only control machine', replaced(ONE, '192.0.2.20', '192.0.2.21')],
   ['the workstation is the router', replaced(ONE, '192.0.2.10', '192.0.2.1')],

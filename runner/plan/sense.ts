@@ -3,6 +3,7 @@ import type { Draft, Finding } from './rule.ts';
 import { addressRules } from './sense-addresses.ts';
 import { machineRules } from './sense-machines.ts';
 import { rangeRules } from './sense-ranges.ts';
+import { reservationRules } from './sense-reservations.ts';
 
 export const senseFindings = (draft: Draft): Finding[] =>
-  [...rangeRules, ...addressRules, ...machineRules].flatMap(rule => rule(draft));
+  [...rangeRules, ...addressRules, ...machineRules, ...reservationRules].flatMap(rule => rule(draft));

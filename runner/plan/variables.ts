@@ -95,6 +95,14 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
     'the first and the last address for other devices, separated by a comma; empty while your router assigns them',
     plan => (plan.network.devices ?? '').replace('-', ','),
   ),
+  holding(
+    'machines',
+    cluster(
+      'KFS_RESERVATIONS',
+      'other devices with a fixed address, a list: MAC address, address, and name, separated by commas',
+      plan => (plan.network.reservations ?? []).map(one => `${one.mac},${one.address},${one.name}`).join(' '),
+    ),
+  ),
   cluster('KFS_POD_RANGE', 'addresses for pods', plan => plan.pods),
   cluster('KFS_SERVICE_RANGE', 'addresses for Services', plan => plan.services),
   cluster('KFS_API_NAME', "the Kubernetes API's DNS name", plan => plan.api.name),

@@ -45,10 +45,12 @@ export async function assignAddresses(
   signal: AbortSignal,
 ): Promise<Counts> {
   const { plan } = statePaths(state);
+  const desk = `{ name: desk, mac: 02:00:00:77:00:02, address: ${loadPlan(plan).network.workstation} }`;
+  const added = `  devices: ${DEVICES}\n  reservations: [${desk}]`;
   const network = /^ {2}workstation: .*$/m;
-  writeFileSync(plan, readFileSync(plan, 'utf8').replace(network, `$&\n  devices: ${DEVICES}`));
+  writeFileSync(plan, readFileSync(plan, 'utf8').replace(network, `$&\n${added}`));
   return sumOf(
-    await runBook(state, ['--from', 'dhcp-own-address', '--to', 'dhcp-server', '--prove'], signal),
+    await runBook(state, ['--from', 'dhcp-workstation', '--to', 'dhcp-server', '--prove'], signal),
     await succeeds(state, ['lab', 'up', '--closed', '--no-power'], signal),
     await runBook(state, ['appendices/dhcp', '--prove'], signal),
     await continueElsewhere(state, control, signal),

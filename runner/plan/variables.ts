@@ -95,6 +95,11 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
     'the first and the last address for other devices, separated by a comma; empty while your router assigns them',
     plan => (plan.network.devices ?? '').replace('-', ','),
   ),
+  cluster(
+    'KFS_DEVICES_DNS',
+    "the DNS servers for other devices, separated by commas: the API's address, then those of the plan",
+    plan => [plan.api.address, ...plan.network.dns].join(','),
+  ),
   holding(
     'machines',
     cluster(

@@ -1,6 +1,7 @@
 /**
  * Renews addresses as devices do, with a request to their server alone: `node renew.ts SERVER ADDRESS…`. Prints a line for
- * each, with the address that it got, and the one by which the server calls itself.
+ * each, with the address that it got, the one by which the server calls itself, and the DNS servers. A device's MAC address
+ * is 02:00 and the four bytes of its address.
  */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
@@ -8,7 +9,15 @@ import { once } from 'node:events';
 const [server, ...devices] = process.argv.slice(2);
 const PATIENCE_MS = 10_000;
 const OPTIONS = 240;
-const SERVER_IDENTIFIER = Buffer.from([54, 4]);
+const [DNS_SERVERS, SERVER_IDENTIFIER, END] = [6, 54, 255];
+
+function optionOf(answer: Buffer, code: number): Buffer {
+  for (let at = OPTIONS; at < answer.length && answer[at] !== END; at += 2 + answer[at + 1]!)
+    if (answer[at] === code) return answer.subarray(at + 2, at + 2 + answer[at + 1]!);
+  return Buffer.alloc(0);
+}
+
+const addresses = (bytes: Buffer): string => bytes.join('.').replace(/((?:\d+\.){3}\d+)\./g, '$1 ');
 
 async function renew(device: string): Promise<string> {
   const own = device.split('.').map(Number);
@@ -21,8 +30,8 @@ async function renew(device: string): Promise<string> {
   socket.send(request, 67, server);
   try {
     const [answer] = await once(socket, 'message', { signal: AbortSignal.timeout(PATIENCE_MS) });
-    const at = (place: number) => answer.subarray(place, place + 4).join('.');
-    return `${at(16)} from ${at(answer.indexOf(SERVER_IDENTIFIER, OPTIONS) + 2)}`;
+    const [from, names] = [SERVER_IDENTIFIER, DNS_SERVERS].map(code => addresses(optionOf(answer, code)));
+    return `${addresses(answer.subarray(16, 20))} from ${from}, names from ${names}`;
   } catch {
     return `no answer for ${device}`;
   } finally {

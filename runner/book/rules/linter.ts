@@ -41,13 +41,9 @@ export function programsInside(step: StepText, language: InnerProgram['language'
     });
 }
 
-/** shellcheck takes the dialect and the options from the first line. On Debian, `sh` is dash. */
-function headerOf({ language, text, exitsOnError, inContainer }: InnerProgram): string {
-  if (language === 'python' || text.startsWith('#!')) return '';
-  const shebang = `#!/bin/${language === 'sh' ? 'dash' : language}${exitsOnError ? ' -e' : ''}\n`;
-  // SC3028 reports variables that the shell doesn't set, but a container's environment has HOSTNAME.
-  return inContainer ? `${shebang}# shellcheck disable=SC3028\n` : shebang;
-}
+/** shellcheck takes the dialect and the options from the first line. */
+const headerOf = ({ language, text, exitsOnError }: InnerProgram): string =>
+  language === 'python' || text.startsWith('#!') ? '' : `#!/bin/${language}${exitsOnError ? ' -e' : ''}\n`;
 
 /** Each source is a file whose name is its index. A status other than 0 is no error: the linter found something. */
 export async function runOn(sources: readonly Source[], program: string, options: string[]) {

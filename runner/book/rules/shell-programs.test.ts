@@ -88,11 +88,10 @@ test('shellcheck: programs inside a step, at their place in the page', needsShel
     [write('/bin/a <<EOF', '#!/bin/sh\nx=$KFS_HOME\necho "\\$x \\$lost"'), ['4:12 SC2154']],
     [write('/etc/a.conf <<EOF', 'if "no shell'), []],
     ["sudo sh -c 'cd /a\n  ls'", ['1:13 SC2164']],
-    ["sudo sh -ec 'cd /a\n  ulimit -n'", []],
-    [`sh -c 'echo "$HOSTNAME"'`, ['1:14 SC3028']],
+    ["sudo sh -ec 'cd /a\n  ls'", []],
     ['ssh n1 \'\n  echo "$lost"\'', ['2:9 SC2154']],
     [
-      'kubectl apply -f - <<EOF\napiVersion: v1\ncommand:\n  - sh\n  - -c\n  - |\n    echo "\\$HOSTNAME"\n    echo "\\$lost"\nEOF',
+      'kubectl apply -f - <<EOF\napiVersion: v1\ncommand:\n  - sh\n  - -c\n  - |\n    true\n    echo "\\$lost"\nEOF',
       ['8:12 SC2154'],
     ],
   ];

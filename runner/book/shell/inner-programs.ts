@@ -2,7 +2,7 @@
 import { isScalar, parseAllDocuments, type Scalar, visit } from 'yaml';
 import { embeddedIn, type ProgramKind, programAfter, received, type Traced } from './embedded.ts';
 
-export type InnerProgram = Traced & ProgramKind & { inContainer?: boolean };
+export type InnerProgram = Traced & ProgramKind;
 
 /** Stands for a value of the plan. A constant would make shellcheck warn of comparisons that never change. */
 const SHELL_VALUE = '$KFS_VALUE';
@@ -29,7 +29,7 @@ function containerCommands(yaml: Traced): InnerProgram[] {
       Seq(_key, { items }) {
         const [interpreter, option, program] = items.filter(item => isScalar(item));
         const kind = programAfter(String(interpreter?.value), String(option?.value));
-        if (program && kind) programs.push({ ...kind, inContainer: true, ...traceScalar(program, yaml) });
+        if (program && kind) programs.push({ ...kind, ...traceScalar(program, yaml) });
       },
     });
   return programs;

@@ -116,10 +116,17 @@ function outputOf(step: Step, record: StepRecord | undefined, open: boolean): Pa
     element('details', { class: 'kfs-output', 'data-pagefind-ignore': '', ...(open && { open: 'open' }) }, [
       element('summary', {}, [text('What it printed in the recorded run')]),
       // On a phone it scrolls, so that its columns stay in line, and so the keyboard must reach it.
-      element('pre', { tabindex: '0' }, [element('samp', {}, [text(record.output)])]),
+      element('pre', { tabindex: '0', style: `--columns:${columnsOf(record.output)}` }, [element('samp', {}, [text(record.output)])]),
     ]),
   ];
 }
+
+/** With more columns, the type would become too small. Such lines wrap instead. */
+const MOST_COLUMNS = 134;
+
+/** The page sets the output small enough for this many columns, so that a wide table keeps its rows. */
+const columnsOf = (output: string): number =>
+  Math.max(1, ...output.split('\n').map(line => (line.length > MOST_COLUMNS ? 0 : line.length)));
 
 const code = (source: string, meta = ''): PageNode => ({
   type: 'code',

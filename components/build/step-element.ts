@@ -116,7 +116,9 @@ function outputOf(step: Step, record: StepRecord | undefined, open: boolean): Pa
     element('details', { class: 'kfs-output', 'data-pagefind-ignore': '', ...(open && { open: 'open' }) }, [
       element('summary', {}, [text('What it printed in the recorded run')]),
       // On a phone it scrolls, so that its columns stay in line, and so the keyboard must reach it.
-      element('pre', { tabindex: '0', style: `--columns:${columnsOf(record.output)}` }, [element('samp', {}, [text(record.output)])]),
+      element('pre', { tabindex: '0', style: `--columns:${columnsOf(record.output)}` }, [
+        element('samp', {}, [text(record.output)]),
+      ]),
     ]),
   ];
 }

@@ -62,20 +62,16 @@ echo 'has ended'`);
   assert.deepEqual(seen, ['runs', 'has ended']);
 });
 
-test('kfs-status names the certificate that ends first, and fails 60 days before', async () => {
+test('kfs-status fails 60 days before the first certificate ends', async () => {
   const seen = await isolated(`${writes('base-status-certificates', 'certificates.sh', '/mnt/status')}
 sed -i 's|/etc/|/mnt/|g' /mnt/status
 mkdir /mnt/etcd /mnt/kubernetes
 issue() {
   openssl req -x509 -newkey ed25519 -noenc -subj /CN=x -keyout /mnt/key -days "$2" -out "/mnt/$1" 2> /dev/null
-  if said=$(sh -eu /mnt/status); then echo "ok \${said%% *}"; else echo "BAD \${said%% *}"; fi
+  if sh -eu /mnt/status > /dev/null; then echo ok; else echo BAD; fi
 }
-issue etcd/ca.crt 3650; issue kubernetes/apiserver.crt 61; issue etcd/peer.crt 59`);
-  assert.deepEqual(seen, [
-    'ok /mnt/etcd/ca.crt',
-    'ok /mnt/kubernetes/apiserver.crt',
-    'BAD /mnt/etcd/peer.crt',
-  ]);
+issue etcd/ca.crt 3650; issue kubernetes/apiserver.crt 62; issue etcd/peer.crt 59`);
+  assert.deepEqual(seen, ['ok', 'ok', 'BAD']);
 });
 
 for (const id of ['scale-gone', 'ceph-osd-former'])

@@ -16,7 +16,7 @@ import { firstRun, oneTest, runBook, succeeds, sumOf } from './book-run.ts';
 import { countControls } from './cis.ts';
 import { inFreshLab } from './fresh-lab.ts';
 import { measuredIn } from './measured.ts';
-import { podsMountNas, strayPackets } from './outside.ts';
+import { countStrayPackets, podsMountNas, strayPackets } from './outside.ts';
 import { holds } from './trial.ts';
 
 /** The chapter in which everything is built, which takes most of an hour where nothing is cached. */
@@ -70,6 +70,7 @@ async function prove(
   for (const to of ends) {
     if (fresh && counts.length > 0) counts.push(await succeeds(state, ['check'], signal));
     if (sumOf(...counts).failed > 0) break;
+    await countStrayPackets(state, signal);
     const upTo = to === undefined ? [] : ['--to', to];
     const beginning = fresh ? ['--fresh'] : [];
     counts.push(

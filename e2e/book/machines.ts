@@ -3,7 +3,7 @@
  * the beginning. In the end, nothing is left to do.
  */
 import { join } from 'node:path';
-import type { Counts, Suite } from '../harness/suite.ts';
+import { type Counts, NOTHING, type Suite } from '../harness/suite.ts';
 import { assignAddresses } from './addresses.ts';
 import { inLab } from './book-lab.ts';
 import { inTurn, oneTest, runBook, succeeds } from './book-run.ts';
@@ -12,7 +12,7 @@ import { figure } from './figures.ts';
 import { inFreshLab } from './fresh-lab.ts';
 import { whileWriting } from './growing.ts';
 import { longApiPauses, measuredIn } from './measured.ts';
-import { strayPackets } from './outside.ts';
+import { countStrayPackets, strayPackets } from './outside.ts';
 import { addMachines } from './power-on.ts';
 import { holds } from './trial.ts';
 
@@ -30,6 +30,7 @@ export const machinesSuite: Suite = {
     const record = join(output, 'record.json');
     return [
       () => addMachines(state, [String(SECOND_AND_THIRD.length)], [], signal),
+      () => countStrayPackets(state, signal).then(() => NOTHING),
       () =>
         whileWriting(state, figure(output, 'growing'), () =>
           runBook(state, ['--to', GROWN, '--prove', '--destroy', ...SECOND_AND_THIRD], signal),
@@ -57,6 +58,7 @@ export const threeSuite: Suite = {
       const record = join(output, 'record.json');
       return inTurn([
         () => addMachines(state, [String(SECOND_AND_THIRD.length)], [], signal),
+        () => countStrayPackets(state, signal).then(() => NOTHING),
         () => runBook(state, ['--to', 'plan'], signal),
         () =>
           runBook(

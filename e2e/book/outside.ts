@@ -8,9 +8,20 @@ import { CHECKOUT, statePaths } from '../../runner/state.ts';
 const inLab = (state: string, argv: string[], signal: AbortSignal) =>
   execa(join(CHECKOUT, 'kfs'), ['--state', state, 'lab', 'exec', '--', ...argv], { cancelSignal: signal });
 
-/** The ranges of pods and Services for which packets have arrived at the router. */
+/** From now on, the router counts the packets that it gets for pods and Services. Repeating it keeps the counts. */
+export async function countStrayPackets(state: string, signal: AbortSignal): Promise<void> {
+  const { pods, services } = loadPlan(statePaths(state).plan);
+  const rules = [
+    'add table ip strays',
+    'add chain ip strays router { type filter hook prerouting priority filter; }',
+    `add rule ip strays router meta pkttype host ip daddr { ${pods}, ${services} } counter`,
+  ];
+  await inLab(state, ['nft', rules.join('; ')], signal);
+}
+
+/** The counters that have seen a packet. */
 export async function strayPackets(state: string, signal: AbortSignal): Promise<string[]> {
-  const { stdout } = await inLab(state, ['nft', 'list', 'chain', 'ip', 'kfs_lab', 'strays'], signal);
+  const { stdout } = await inLab(state, ['nft', 'list', 'table', 'ip', 'strays'], signal);
   const counters = stdout.split('\n').filter(line => line.includes('counter'));
   if (counters.length === 0) return ['the router counts nothing'];
   return counters.filter(line => !line.includes('packets 0 ')).map(line => line.trim());

@@ -38,10 +38,6 @@ table ip kfs_lab {
     type filter hook input priority filter
     ct state invalid drop
   }
-  chain strays {
-    type filter hook prerouting priority filter
-    ${clusterRanges.map(range => `meta pkttype host ip daddr ${range} counter`).join('\n    ')}
-  }
 }
 table inet kfs_egress
 delete table inet kfs_egress

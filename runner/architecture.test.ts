@@ -26,6 +26,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   'runner/state.ts': [],
   'runner/state': ['runner/state.ts', 'lab'],
   'runner/events.ts': ['runner/book'],
+  'runner/progress.ts': ['runner/book', 'runner/events.ts'],
   'runner/book': ['runner/plan'],
   'runner/plan': ['runner/near.ts', 'runner/home.ts', 'runner/state.ts'],
   'runner/machine': [],
@@ -66,7 +67,7 @@ const MAY_IMPORT: Record<string, string[]> = {
     'runner/cluster',
   ],
   'runner/publish': [...ENGINE, 'runner/server', 'components'],
-  'components/browser': ['runner/protocol', 'runner/events.ts'],
+  'components/browser': ['runner/protocol', 'runner/events.ts', 'runner/progress.ts'],
   'components/build': ['runner/book'],
 };
 

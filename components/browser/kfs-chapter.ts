@@ -1,9 +1,10 @@
 /** The progress of a page's steps above its text: a bar, and what can be run as a whole, the page or its chapter. */
+
+import { progressOf, progressWords } from '../../runner/progress.ts';
 import type { StepInfo } from '../../runner/protocol/messages.ts';
 import { announce } from './announce.ts';
 import { h, setText, show } from './dom.ts';
 import { icon } from './icons.ts';
-import { progressOf, progressWords } from './progress.ts';
 import { runSeries, type Wanted } from './run-series.ts';
 import { ask } from './runner.ts';
 import { store } from './store.ts';

@@ -1,11 +1,13 @@
-/** Every step by every machine: live, filtered, one tab stop, each cell the way to its transcript or its step. */
+/** Every step by every machine, folded away at first: live, filtered, one tab stop, each cell the way to its transcript or its step. */
+
+import { absenceWords, countNote, progressOf, progressWords } from '../../runner/progress.ts';
 import type { Cell, CellStatus, ChapterInfo, StepInfo } from '../../runner/protocol/messages.ts';
 import { h, setText } from './dom.ts';
 import { icon, STATUS_WORDS } from './icons.ts';
-import { progressOf, progressWords } from './progress.ts';
 import { store } from './store.ts';
 
 const STATUSES = Object.keys(STATUS_WORDS) as CellStatus[];
+const UNFOLDED = 'kfs.matrix';
 
 export class KfsMatrix extends HTMLElement {
   #text = h('input', { type: 'search', placeholder: 'Step or heading', 'aria-label': 'Text of the step' });
@@ -14,6 +16,7 @@ export class KfsMatrix extends HTMLElement {
   #machine = h('select', { 'aria-label': 'Machine' });
   #count = h('p', { class: 'kfs-count', role: 'status' });
   #table = h('table', { class: 'kfs-grid', role: 'grid', 'aria-label': 'Steps by machines' });
+  #fold = h('details', { class: 'kfs-fold' }, h('summary', {}, 'Every step on every machine'));
   /** By `step subject`. */
   #links = new Map<string, { link: HTMLAnchorElement; place: HTMLTableCellElement }>();
   #heads = new Map<string, HTMLElement>();
@@ -37,8 +40,24 @@ export class KfsMatrix extends HTMLElement {
     );
     this.#table.addEventListener('keydown', event => this.#move(event));
     this.#table.addEventListener('focusin', event => this.#stop(event.target as HTMLElement));
-    this.append(filters, this.#count, h('div', { class: 'kfs-grid-holder', tabindex: -1 }, this.#table));
-    this.#undo = [store.on('book', () => this.#offer()), store.on('cells', steps => this.#update(steps))];
+    this.#fold.append(
+      filters,
+      this.#count,
+      h('div', { class: 'kfs-grid-holder', tabindex: -1 }, this.#table),
+    );
+    this.#fold.open = sessionStorage.getItem(UNFOLDED) === 'true';
+    this.#fold.addEventListener('toggle', () => {
+      sessionStorage.setItem(UNFOLDED, String(this.#fold.open));
+      if (this.#links.size === 0) this.#build();
+    });
+    this.append(this.#fold);
+    const hashed = () => this.#showNamed();
+    addEventListener('hashchange', hashed);
+    this.#undo = [
+      () => removeEventListener('hashchange', hashed),
+      store.on('book', () => this.#offer()),
+      store.on('cells', steps => this.#update(steps)),
+    ];
     this.#offer();
   }
 
@@ -61,13 +80,28 @@ export class KfsMatrix extends HTMLElement {
       store.subjects().map(name => [name, name]),
     );
     this.#build();
+    this.#showNamed();
+  }
+
+  /** `#steps=CHAPTER` unfolds the rows of one chapter. */
+  #showNamed(): void {
+    const slug = /^#steps=(.+)$/.exec(location.hash)?.[1];
+    if (!slug || !store.book) return;
+    // The same link must work again after the reader has changed the filter.
+    history.replaceState(history.state, '', location.pathname);
+    this.#chapter.value = decodeURIComponent(slug);
+    this.#text.value = this.#status.value = this.#machine.value = '';
+    this.#fold.open = true;
+    this.#build();
+    this.#chapter.focus({ preventScroll: true });
+    this.#fold.scrollIntoView();
   }
 
   #build(): void {
-    if (!store.book) return;
-    const machines = this.#machines();
     this.#links.clear();
     this.#heads.clear();
+    if (!store.book || !this.#fold.open) return;
+    const machines = this.#machines();
     const bodies = store.book.chapters.flatMap(chapter => this.#chapterRows(chapter, machines));
     const head = h(
       'thead',
@@ -104,7 +138,7 @@ export class KfsMatrix extends HTMLElement {
     if (rows.length === 0) return [];
     const words = h('span', { class: 'kfs-grid-progress' });
     this.#heads.set(chapter.slug, words);
-    setText(words, progressWords(progressOf(steps, id => store.cellsOf(id))));
+    setText(words, chapterWords(steps));
     const title = chapter.number ? `${chapter.number} ${chapter.title}` : chapter.title;
     const head = h(
       'tr',
@@ -129,7 +163,9 @@ export class KfsMatrix extends HTMLElement {
   }
 
   #row(step: StepInfo, machines: string[]): HTMLElement {
-    const name = h('th', { scope: 'row' }, h('a', { href: pageOf(step), tabindex: -1 }, step.id));
+    const note = countNote(step);
+    const link = h('a', { href: pageOf(step), tabindex: -1 }, step.id);
+    const name = h('th', { scope: 'row' }, link, note !== '' && h('small', {}, note));
     return h('tr', {}, name, ...machines.map(machine => this.#place(step, machine)));
   }
 
@@ -158,18 +194,13 @@ export class KfsMatrix extends HTMLElement {
       const chapter = store.book?.chapters.find(({ slug }) => slug === step?.chapter);
       const words = chapter && this.#heads.get(chapter.slug);
       const all = chapter?.steps.map(each => store.step(each)).filter(each => each !== undefined) ?? [];
-      if (words) setText(words, progressWords(progressOf(all, each => store.cellsOf(each))));
+      if (words) setText(words, chapterWords(all));
     }
-    this.#tally();
   }
 
   #tally(): void {
-    const shown = [...this.#links.values()].map(({ place }) => place.dataset.status as CellStatus);
-    const parts = STATUSES.map(
-      status => [shown.filter(each => each === status).length, STATUS_WORDS[status]] as const,
-    );
-    const words = parts.filter(([count]) => count > 0).map(([count, word]) => `${count} ${word}`);
-    setText(this.#count, shown.length === 0 ? 'No step matches.' : `${words.join(', ')}.`);
+    const rows = this.#table.querySelectorAll('th[scope="row"]').length;
+    setText(this.#count, rows === 0 ? 'No step matches.' : `${rows} ${rows === 1 ? 'row' : 'rows'}.`);
   }
 
   /** One tab stop for the grid, the arrow keys inside it. */
@@ -203,6 +234,11 @@ export class KfsMatrix extends HTMLElement {
     link?.focus();
     link?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }
+}
+
+function chapterWords(steps: StepInfo[]): string {
+  const progress = progressOf(steps, id => store.cellsOf(id));
+  return progress.total === 0 ? absenceWords(steps, store.plan !== null) : progressWords(progress);
 }
 
 function draw(cell: Cell, step: StepInfo, link: HTMLAnchorElement, place: HTMLTableCellElement): void {

@@ -1,6 +1,7 @@
 /** The progress of a chapter, or of one of its pages, beside its name in the contents. */
+
+import { absenceWords, progressOf, progressWords } from '../../runner/progress.ts';
 import { h } from './dom.ts';
-import { progressOf, progressWords } from './progress.ts';
 import { store } from './store.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
@@ -34,13 +35,14 @@ export class KfsRing extends HTMLElement {
     const steps = (store.book?.steps ?? []).filter(({ page, chapter }) => slug === page || slug === chapter);
     const progress = progressOf(steps, id => store.cellsOf(id));
     const { total, done, worn, failed, running } = progress;
-    this.hidden = total === 0;
+    this.hidden = steps.length === 0;
+    this.toggleAttribute('data-absent', total === 0);
     const part = total === 0 ? 0 : done / total;
     this.#done.style.strokeDasharray = `${part * AROUND} ${AROUND}`;
     this.dataset.state =
       running > 0 ? 'running' : failed > 0 ? 'failed' : worn > 0 ? 'worn' : part === 1 ? 'done' : 'some';
-    this.title = progressWords(progress);
-    this.#words.textContent = ` (${progressWords(progress)})`;
+    this.title = total === 0 ? absenceWords(steps, store.plan !== null) : progressWords(progress);
+    this.#words.textContent = ` (${this.title})`;
   }
 }
 

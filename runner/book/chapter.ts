@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { parseDuration } from '../../base/duration.ts';
+import { allowanceOf } from './allowance.ts';
 import { DEFAULT_SETTLE_MS, DEFAULT_TIMEOUT_MS, type ReadFence, readFence } from './attributes.ts';
 import { readFiles } from './files.ts';
 import type { Finding } from './finding.ts';
@@ -49,7 +50,8 @@ export function compileChapter(source: string, file: string, info: Partial<PageI
   ];
   const title = info.title ?? asText(parsed.front.title);
   const description = asText(parsed.front.description);
-  const page: Page = { slug, title, description, file, steps: steps.map(step => step.id) };
+  const allowMs = allowanceOf(source);
+  const page: Page = { slug, title, description, file, allowMs, steps: steps.map(step => step.id) };
   return { page, steps, findings, parsed };
 }
 

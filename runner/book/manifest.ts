@@ -93,6 +93,8 @@ export interface Page {
   title: string;
   description: string;
   file: string;
+  /** The time that a reader should allow for this one file. */
+  allowMs?: number;
   /** Ids in reading order. */
   steps: string[];
 }

@@ -2,7 +2,7 @@
  * What the messages carry: the book, the plan and the runs as a page needs them. THIS FILE IS IMPORTED
  * IN BOTH SERVER- AND BROWSER-SIDE CODE: types only.
  */
-import type { Step } from '../book/manifest.ts';
+import type { Page, Step } from '../book/manifest.ts';
 import type { Outcome, RunMode } from '../events.ts';
 
 /** A step without its text: the page has that already. */
@@ -20,6 +20,11 @@ export interface StepInfo
     | 'destroys'
     | 'handsMs'
     | 'notRun'
+    | 'when'
+    | 'labOnly'
+    | 'drill'
+    | 'lesson'
+    | 'byHand'
     | 'digest'
     | 'variables'
     | 'needs'
@@ -34,6 +39,7 @@ export interface ChapterInfo {
   number: string;
   part: string;
   steps: string[];
+  pages: Pick<Page, 'slug' | 'title' | 'allowMs'>[];
 }
 export interface BookInfo {
   digest: string;

@@ -7,12 +7,13 @@ export function bookInfo(manifest: Manifest): BookInfo {
   return {
     digest: manifest.digest,
     parts: manifest.parts.map(({ slug, title, chapters }) => ({ slug, title, chapters })),
-    chapters: manifest.chapters.map(({ slug, title, number, part, steps }) => ({
+    chapters: manifest.chapters.map(({ slug, title, number, part, steps, pages }) => ({
       slug,
       title,
       number,
       part,
       steps,
+      pages: pages.map(page => ({ slug: page.slug, title: page.title, allowMs: page.allowMs })),
     })),
     steps: manifest.steps.map(stepInfo),
   };
@@ -40,6 +41,11 @@ function stepInfo(step: Step): StepInfo {
     ...(step.handsMs !== undefined && { handsMs: step.handsMs }),
     ...(step.turn !== undefined && { turn: step.turn }),
     ...(step.notRun && { notRun: true }),
+    ...(step.when && { when: step.when }),
+    ...(step.labOnly && { labOnly: true }),
+    ...(step.drill && { drill: true }),
+    ...(step.lesson && { lesson: true }),
+    ...(step.byHand && { byHand: true }),
   };
 }
 

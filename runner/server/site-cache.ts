@@ -34,8 +34,11 @@ const MAKERS = [
   'package-lock.json',
   'base/duration.ts',
   'runner/book',
+  'runner/cli',
   'runner/events.ts',
+  'runner/plan/schema.ts',
   'runner/plan/variables.ts',
+  'runner/progress.ts',
   'runner/protocol',
 ];
 const KEEP = 3;

@@ -1,17 +1,20 @@
 /** `kfs status`: the matrix of steps by machines, from the journal. */
 
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type { Manifest } from '../../book/manifest.ts';
 import { isNamed } from '../../book/named.ts';
 import { stepById } from '../../book/order.ts';
 import { assertKnown, planOrNull } from '../../cluster/open.ts';
 import type { Cell } from '../../events.ts';
 import { isComplete } from '../../events.ts';
+import { ofLab } from '../../plan/plan.ts';
+import { standingOf } from '../../progress.ts';
 import { readCells } from '../../run/read-cells.ts';
 import { isUnaskedDrill } from '../../run/selection.ts';
 import { globals, paint } from '../context.ts';
 import { tellDue } from '../terminal/due.ts';
 import { matrixText, SIGN } from '../terminal/matrix.ts';
+import { chaptersText, nextText } from '../terminal/standing.ts';
 
 /** Columns of what isn't a terminal. */
 const PIPED = 120;
@@ -32,23 +35,38 @@ const STATES = `States:
 export function register(program: Command): void {
   program
     .command('status')
-    .description('show the state of each step on each machine')
+    .description('show the state of each step on each machine, and the next step')
     .argument('[what...]', 'steps, pages, chapters, or parts (default: the whole book)')
     .option('--reasons', 'print a line for each step and machine, with the reason for the state')
+    .addOption(
+      new Option('--chapters', 'print a line for each chapter, with the time that is left').conflicts(
+        'reasons',
+      ),
+    )
     .addHelpText(
       'after',
       `\n${STATES}\n\nThe exit code is 0 if everything shown is done, and 1 otherwise. Drills that\nkfs run would leave out don't count.`,
     )
-    .action(async (what: string[], flags: { reasons?: boolean }, command: Command) => {
+    .action(async (what: string[], flags: { reasons?: boolean; chapters?: boolean }, command: Command) => {
       const context = globals(command);
       const { compileBook } = await import('../../book/compile.ts');
       const manifest = await compileBook(context.book);
       assertKnown(manifest, what);
       const plan = planOrNull(context);
-      const cells = select(manifest, readCells({ manifest, plan, paths: context.paths }), what);
-      if (context.json) process.stdout.write(`${JSON.stringify(cells, null, 2)}\n`);
+      const all = readCells({ manifest, plan, paths: context.paths });
+      const cells = select(manifest, all, what);
+      const byStep = Map.groupBy(all, ({ step }) => step);
+      const standing = standingOf(manifest, id => byStep.get(id) ?? [], plan && { lab: ofLab(plan) });
+      const named = new Set(manifest.steps.filter(isNamed(manifest, what)).map(({ chapter }) => chapter));
+      standing.chapters = standing.chapters.filter(({ slug }) => named.has(slug));
+      if (context.json)
+        process.stdout.write(`${JSON.stringify(flags.chapters ? standing : cells, null, 2)}\n`);
       else if (flags.reasons) printReasons(cells);
-      else process.stdout.write(matrixText(manifest, cells, process.stdout.columns || PIPED));
+      else {
+        const columns = process.stdout.columns || PIPED;
+        const table = flags.chapters ? chaptersText(standing) : matrixText(manifest, cells, columns);
+        process.stdout.write(`${table}\n${nextText(standing)}`);
+      }
       // Steps for machines have no cell while there is no plan; so they are not done either.
       const isUnplanned = !plan && cells.length === 0 && manifest.steps.some(isNamed(manifest, what));
       if (isUnplanned)

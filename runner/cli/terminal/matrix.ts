@@ -1,6 +1,8 @@
 /** The matrix of `kfs status`: a column for each machine, or, where they don't fit, a count for each state. */
+import { stripVTControlCharacters } from 'node:util';
 import type { Manifest } from '../../book/manifest.ts';
 import type { Cell, CellStatus } from '../../events.ts';
+import { countNote, progressOf, progressWords } from '../../progress.ts';
 import { paint } from '../context.ts';
 
 export const SIGN: Record<CellStatus, string> = {
@@ -40,13 +42,12 @@ export function matrixText(manifest: Manifest, cells: Cell[], columns: number): 
           .join('')
       : counted(mine);
   const lines = manifest.chapters.flatMap(chapter => {
-    const steps = chapter.steps.filter(id => byStep.has(id));
+    const steps = manifest.steps.filter(step => step.chapter === chapter.slug && byStep.has(step.id));
     if (steps.length === 0) return [];
-    const mine = steps.flatMap(id => byStep.get(id)!).filter(({ status }) => status !== 'skipped');
-    const done = mine.filter(cell => cell.status === 'done').length;
+    const progress = progressOf(steps, id => byStep.get(id)!);
     return [
       '',
-      `${paint('bold', `${chapter.number} ${chapter.title}`.trim())}  ${done}/${mine.length}`,
+      `${paint('bold', `${chapter.number} ${chapter.title}`.trim())}  ${progressWords(progress)}`,
       ...(fits
         ? [
             paint(
@@ -55,10 +56,18 @@ export function matrixText(manifest: Manifest, cells: Cell[], columns: number): 
             ),
           ]
         : []),
-      ...steps.map(step => `  ${step.padEnd(width)}${row(byStep.get(step)!)}`.trimEnd()),
+      ...steps.map(step =>
+        noted(`  ${step.id.padEnd(width)}${row(byStep.get(step.id)!)}`, countNote(step), columns),
+      ),
     ];
   });
   return `${[...lines, '', paint('dim', LEGEND)].join('\n')}\n`;
+}
+
+/** The note is left out where it would wrap the line. */
+function noted(line: string, note: string, columns: number): string {
+  const fits = stripVTControlCharacters(line).length + note.length + 2 <= columns;
+  return note && fits ? `${line}  ${paint('dim', note)}` : line.trimEnd();
 }
 
 const signOf = (cell: Cell | undefined, width: number): string =>

@@ -75,6 +75,7 @@ export class KfsDock extends HTMLElement {
     const last = Number(sessionStorage.getItem(SHELL));
     const shell = store.shells.find(({ id }) => id === last) ?? store.shells.at(-1);
     if (shell) void this.#show(shell.id, take);
+    else if (take && store.link === 'on' && !this.#opening) void this.#add();
     else if (take) this.#machine.focus();
   }
 

@@ -2,6 +2,7 @@
  * The command lines of this folder, as pure functions. Nothing secret is ever in one of them: what a step
  * needs goes over stdin. Options given here win over the ssh_config file.
  */
+import { shellQuote } from '../../base/shell-word.ts';
 import type { SshTarget } from './machine.ts';
 import type { Supervisor } from './supervisor.ts';
 
@@ -48,11 +49,18 @@ export const channelArgv = (target: SshTarget, socket: string, command: string):
 ];
 
 /** A login shell for the reader; every byte is his, so no escape character. */
-export const shellArgv = (target: SshTarget, socket: string): string[] => [
+export const shellArgv = (target: SshTarget, socket: string, env?: Record<string, string>): string[] => [
   ...common(target),
   ...option('ControlMaster', 'no'),
   ...['-S', socket, '-tt', '-e', 'none', '--', target.name],
+  ...(env ? [loginWith(env)] : []),
 ];
+
+/** sshd accepts only a few variables from a client, so the command sets them. */
+function loginWith(env: Record<string, string>): string {
+  const settings = Object.entries(env).map(([name, value]) => shellQuote(`${name}=${value}`));
+  return `exec env ${settings.join(' ')} "$SHELL" -l`;
+}
 
 /** Directory of the supervisor's files; by digest, so that several versions of the runner get along. */
 export const supervisorDirectory = (digest: string): string => `supervisor-${digest.slice(0, 16)}`;

@@ -9,7 +9,7 @@ export interface Carrier {
   open(signal?: AbortSignal): Promise<Channel>;
   /** Why a channel ended before it should have. */
   broken(channel: Channel): Error;
-  shell(size: Size): Promise<Shell>;
+  shell(size: Size, env?: Record<string, string>): Promise<Shell>;
   close(): Promise<void>;
 }
 

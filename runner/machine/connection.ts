@@ -62,9 +62,9 @@ export class SshCarrier implements Carrier {
     return explainSsh(this.#target, channel.complaint);
   }
 
-  async shell(size: Size): Promise<Shell> {
+  async shell(size: Size, env?: Record<string, string>): Promise<Shell> {
     const { socket } = await this.#connected();
-    return ptyShell(this.#program, shellArgv(this.#target, socket), size, '/');
+    return ptyShell(this.#program, shellArgv(this.#target, socket, env), size, '/');
   }
 
   async close(): Promise<void> {

@@ -108,8 +108,8 @@ export class HostMachine implements Machine {
     return capture(this.#carrier, script, env, timeoutMs, signal);
   }
 
-  shell(size: Size): Promise<Shell> {
-    return this.#carrier.shell(size);
+  shell(size: Size, env?: Record<string, string>): Promise<Shell> {
+    return this.#carrier.shell(size, env);
   }
 
   async close(): Promise<void> {

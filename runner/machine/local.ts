@@ -46,10 +46,11 @@ class LocalCarrier implements Carrier {
     return unreachable(this.name, channel.complaint.trim() || 'the supervisor ended');
   }
 
-  async shell(size: Size): Promise<Shell> {
+  async shell(size: Size, env?: Record<string, string>): Promise<Shell> {
     mkdirSync(this.#workdir, { recursive: true });
     const program = process.env.SHELL ?? userInfo().shell ?? '/bin/bash';
-    return ptyShell(program, ['-l'], size, this.#workdir);
+    // Not a login shell, because Debian's /etc/profile would replace PATH. The runner has the login's environment.
+    return ptyShell(program, [], size, this.#workdir, env);
   }
 
   async close(): Promise<void> {

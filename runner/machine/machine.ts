@@ -118,8 +118,8 @@ export interface Machine {
     timeoutMs: number,
     signal?: AbortSignal,
   ): Promise<Captured>;
-  /** An interactive login shell for the reader's terminal. */
-  shell(size: Size): Promise<Shell>;
+  /** An interactive shell for the reader's terminal. `env` adds variables, and must contain no secrets. */
+  shell(size: Size, env?: Record<string, string>): Promise<Shell>;
   /** Ends connections; running jobs go on. */
   close(): Promise<void>;
 }

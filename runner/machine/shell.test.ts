@@ -29,4 +29,11 @@ onEachHost('a shell on', on => {
     shell.write(Buffer.from('exit 5\n'));
     assert.equal(await ended, 5);
   });
+
+  it('has the variables that it was given, with their quotes and spaces', async () => {
+    const shell = await on.machine.shell({ columns: 90, rows: 30 }, { KFS_NOTE: `it's "$HOME" x` });
+    const ended = new Promise<number>(resolve => shell.onExit(resolve));
+    shell.write(Buffer.from(`test "$KFS_NOTE" = "it's "'"$HOME" x' && exit 7; exit 1\n`));
+    assert.equal(await ended, 7);
+  });
 });

@@ -3,12 +3,19 @@ import pty from 'node-pty';
 import { hangUp } from './hang-up.ts';
 import type { Shell, Size } from './machine.ts';
 
-export function ptyShell(program: string, argv: string[], size: Size, cwd: string): Shell {
+export function ptyShell(
+  program: string,
+  argv: string[],
+  size: Size,
+  cwd: string,
+  env: Record<string, string> = {},
+): Shell {
   const term = pty.spawn(program, argv, {
     name: 'xterm-256color',
     cols: size.columns,
     rows: size.rows,
     cwd,
+    env: { ...inherited(), ...env },
     encoding: null, // bytes, not text
   });
   let ended = false;
@@ -31,3 +38,9 @@ export function ptyShell(program: string, argv: string[], size: Size, cwd: strin
     },
   };
 }
+
+/** These describe the terminal in which the runner was started, not the new one. */
+const OF_OUR_TERMINAL = /^(TMUX|TMUX_PANE|STY|WINDOW|WINDOWID|TERMCAP|COLUMNS|LINES)$/;
+
+const inherited = () =>
+  Object.fromEntries(Object.entries(process.env).filter(([name]) => !OF_OUR_TERMINAL.test(name)));

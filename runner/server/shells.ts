@@ -27,7 +27,7 @@ export class Shells {
     }));
   }
 
-  async open(machine: string, size: Size): Promise<number> {
+  async open(machine: string, size: Size, env: Record<string, string>): Promise<number> {
     if (this.#sessions.size + this.#opening >= MOST) {
       throw new Refused(
         'too-many',
@@ -37,7 +37,7 @@ export class Shells {
     }
     this.#opening++;
     try {
-      const shell = await this.#runner.machine(machine).shell(size);
+      const shell = await this.#runner.machine(machine).shell(size, env);
       if (this.#closed) {
         shell.kill();
         throw new Refused('failed', 'The runner is stopping.');

@@ -5,10 +5,14 @@ import { ask } from './runner.ts';
 import { store } from './store.ts';
 
 const MOST = 99;
+const POLL_MS = 3000;
+const SERVE = 'kfs install serve --boot';
 
 export class KfsNewcomers extends HTMLElement {
   #count = h('input', { type: 'number', min: 1, max: MOST, value: 1, required: true, id: 'kfs-newcomers' });
   #state = h('p', { role: 'status' });
+  #begin = h('button', { type: 'submit', class: 'kfs-button' }, 'Let them join for an hour');
+  #timer: number | undefined;
   #end = h(
     'button',
     { type: 'button', class: 'kfs-button', onclick: () => void this.#welcome(0) },
@@ -26,19 +30,13 @@ export class KfsNewcomers extends HTMLElement {
       'form',
       { class: 'kfs-field', onsubmit: submit },
       h('label', { for: 'kfs-newcomers' }, 'How many machines?'),
-      h(
-        'div',
-        { class: 'kfs-buttons' },
-        this.#count,
-        h('button', { type: 'submit', class: 'kfs-button' }, 'Let them join for an hour'),
-        this.#end,
-      ),
+      h('div', { class: 'kfs-buttons' }, this.#count, this.#begin, this.#end),
     );
     const help = h(
       'p',
       { class: 'kfs-help' },
       'Machines that the plan doesn’t have can add themselves to it when they start from the network. Each gets the next name and address, and the cluster uses its empty disks. Your workstation must be running ',
-      h('code', {}, 'sudo kfs install serve --boot'),
+      h('code', {}, SERVE),
       '.',
     );
     this.append(
@@ -57,6 +55,7 @@ export class KfsNewcomers extends HTMLElement {
   }
 
   disconnectedCallback(): void {
+    clearTimeout(this.#timer);
     this.#undo?.();
     this.#undo = undefined;
   }
@@ -66,15 +65,23 @@ export class KfsNewcomers extends HTMLElement {
   }
 
   async #look(): Promise<void> {
-    this.#say(await ask({ type: 'newcomers' }));
+    this.#say(await ask({ type: 'newcomers' }, () => {}));
   }
 
   #say(answer: Replies['newcomers'] | undefined): void {
     if (!answer) return;
-    const { left, until } = answer;
+    const { left, until, serving } = answer;
     const time = new Date(until).toLocaleTimeString(undefined, { timeStyle: 'short' });
     const machines = left === 1 ? '1 machine' : `${left} machines`;
-    setText(this.#state, left > 0 ? `${machines} may still join until ${time}.` : '');
+    const welcome = serving
+      ? `${machines} may still join until ${time}.`
+      : `No machine can join yet, because “${SERVE}” isn’t running. When you start it, ${machines} may join until ${time}.`;
+    const idle = store.plan ? '' : 'Machines can join as soon as you have saved a plan.';
+    setText(this.#state, left > 0 ? welcome : idle);
+    this.#state.classList.toggle('kfs-warning', left > 0 && !serving);
+    this.#begin.disabled = !store.plan;
+    clearTimeout(this.#timer);
+    if (left > 0) this.#timer = setTimeout(() => void this.#look(), POLL_MS);
     show(this.#end, left > 0, this.#count);
   }
 }

@@ -2,22 +2,26 @@
 
 import { Setbacks } from '../cluster/join/setbacks.ts';
 import { stuckMachines } from '../cluster/join/waiting.ts';
+import { isServing } from '../install/serving.ts';
 import { Welcomes } from '../install/welcome/welcome.ts';
 import type { Plan } from '../plan/plan.ts';
 import type { Replies } from '../protocol/messages.ts';
 import type { StatePaths } from '../state.ts';
+import { Refused } from './refused.ts';
 
 /** With a number, so many may join during the next hour. */
-export type NewcomersDesk = (count?: number) => Promise<Replies['newcomers']>;
+export type NewcomersDesk = (plan: Plan | null, count?: number) => Promise<Replies['newcomers']>;
 
 const HOUR_MS = 3_600_000;
 
 export function newcomersDesk({ install }: StatePaths): NewcomersDesk {
   const welcomes = new Welcomes(install);
-  return async count => {
+  return async (plan, count) => {
+    if (count && !plan)
+      throw new Refused('plan-missing', 'There is no plan that a machine could join.', 'Save a plan first.');
     if (count !== undefined) await welcomes.begin(count, new Date(Date.now() + HOUR_MS));
     const { left, until } = await welcomes.now();
-    return { left, until };
+    return { left, until, serving: left > 0 && isServing(install) };
   };
 }
 

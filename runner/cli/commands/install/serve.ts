@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { onInterrupt } from '../../../../base/interrupt.ts';
+import type { Lock } from '../../../../base/lock.ts';
 import { imageFolder, madeImage } from '../../../../software/os-image/build.ts';
 import { ensureLoaders } from '../../../../software/os-image/loaders.ts';
 import { areMade, BOOT_PARTS, installArguments, makeBootFiles } from '../../../install/boot-files.ts';
@@ -9,6 +10,7 @@ import type { Expected } from '../../../install/pxe/expected.ts';
 import { type Starting, startFromNetwork } from '../../../install/pxe/serve.ts';
 import { describeRequest } from '../../../install/requests.ts';
 import { serveInstall } from '../../../install/server.ts';
+import { markServing } from '../../../install/serving.ts';
 import { describer } from '../../../install/welcome/describer.ts';
 import { unusable } from '../../../pki/files.ts';
 import { handTerminal } from '../../terminal/foreground.ts';
@@ -97,12 +99,15 @@ async function serve(where: InstallContext, flags: ServeFlags): Promise<void> {
     .replaced(over.signal)
     .then(other => tell(`${other} installs new machines now, so this service ends`));
   let starting: Starting | undefined;
+  let serving: Lock | undefined;
   try {
     if (flags.boot) starting = await startMachines(where, flags, server.url, tell);
+    if (flags.boot) serving = await markServing(folderOf(configs));
     tell(`waiting for armed machines at ${server.url}`, { url: server.url });
     await Promise.race([asked, replaced, ...(starting ? [starting.ended] : [])]);
   } finally {
     over.abort();
+    serving?.release();
     await starting?.close();
     await server.close();
   }

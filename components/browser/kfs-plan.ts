@@ -10,12 +10,11 @@ import type {
   PlanView,
 } from '../../runner/protocol/messages.ts';
 import { announce } from './announce.ts';
-import { h, setText, show } from './dom.ts';
-import { type Path, valueAt, withEdit } from './plan-edits.ts';
-import { type PlanField, planField } from './plan-field.ts';
+import { h, setText, show, withCode } from './dom.ts';
+import { labelOf, type Path, valueAt, withEdit } from './plan-edits.ts';
+import { type PlanField, planField, problemWords } from './plan-field.ts';
 import { ask } from './runner.ts';
 import { store } from './store.ts';
-import { withNext } from './words.ts';
 
 /** Sections of the form, in reading order; what is optional is folded away. */
 const SECTIONS: { title: string; paths: Path[]; folded?: true }[] = [
@@ -55,7 +54,7 @@ export class KfsPlan extends HTMLElement {
   #fields: PlanField[] = [];
   #form = h('form', { class: 'kfs-plan', novalidate: true });
   #state = h('p', { class: 'kfs-count' });
-  #general = h('ul', { class: 'kfs-problems', hidden: true });
+  #general = h('ul', { class: 'kfs-problems', hidden: true, tabindex: -1 });
   #stale = h('div', { class: 'kfs-stale', role: 'status' });
   #save = h('button', { type: 'submit', class: 'kfs-button primary' }, 'Save');
   #undoEdits = h(
@@ -113,13 +112,15 @@ export class KfsPlan extends HTMLElement {
   }
 
   /** Machines come and go: the form is drawn anew from what the file would be. */
-  async #restructure(edit: PlanEdit, focus: string): Promise<void> {
-    this.#edits = withEdit(this.#edits, edit);
+  async #remove(index: number): Promise<void> {
+    this.#edits = withEdit(this.#edits, { path: ['machines', index], value: null });
     await this.#look(true);
-    this.querySelector<HTMLElement>(focus)?.focus();
+    const cards = this.querySelectorAll('.kfs-machine-card');
+    (cards[index] ?? cards[index - 1])?.querySelector('input')?.focus();
   }
 
   async #look(draw: boolean): Promise<void> {
+    clearTimeout(this.#timer);
     const turn = ++this.#turn;
     const view = await ask({ type: 'plan.view', edits: this.#edits });
     if (!view || turn !== this.#turn) return;
@@ -143,16 +144,15 @@ export class KfsPlan extends HTMLElement {
     this.#fields = [];
     const machines = valueAt(view.fields, ['machines']);
     const count = Array.isArray(machines) ? machines.length : 0;
-    const cards = Array.from({ length: count }, (_, index) => this.#machine(view, index, count));
-    const add = (title: string, joining: PlanValue[]) =>
+    const cards = Array.from({ length: count }, (_, index) => this.#machine(view, index));
+    const add = (title: string, more: number) =>
       h(
         'button',
-        { type: 'button', class: 'kfs-button', onclick: () => void this.#addMachines(view, count, joining) },
+        { type: 'button', class: 'kfs-button', onclick: () => void this.#addMachines(count, more) },
         title,
       );
-    const [one = [NEW_MACHINE], two] = view.joining;
-    const buttons = [add('Add a machine', one)];
-    if (count === 1 && two) buttons.push(add('Add two, so that any one of three may fail', two));
+    const buttons = [add('Add a machine', 1)];
+    if (count === 1) buttons.push(add('Add two, so that any one of three may fail', 2));
     this.#sections.replaceChildren(
       ...SECTIONS.map(({ title, paths, folded }) =>
         this.#section(
@@ -187,7 +187,7 @@ export class KfsPlan extends HTMLElement {
     return h('section', { class: 'kfs-section', 'aria-label': title }, h('h2', {}, title), grid);
   }
 
-  #machine(view: PlanView, index: number, count: number): HTMLElement {
+  #machine(view: PlanView, index: number): HTMLElement {
     const keys = Object.keys(schemaAt(view.schema, ['machines', 0])?.properties ?? {});
     const name = String(valueAt(view.fields, ['machines', index, 'name']) ?? `machine ${index + 1}`);
     const remove = h(
@@ -195,8 +195,7 @@ export class KfsPlan extends HTMLElement {
       {
         type: 'button',
         class: 'kfs-button quiet',
-        onclick: () =>
-          void this.#restructure({ path: ['machines', index], value: null }, '.kfs-machine-card input'),
+        onclick: () => void this.#remove(index),
       },
       'Remove',
       h('span', { class: 'sr-only' }, ` ${name}`),
@@ -205,15 +204,26 @@ export class KfsPlan extends HTMLElement {
     return h(
       'section',
       { class: 'kfs-machine-card', 'aria-label': title },
-      h('div', { class: 'kfs-card-head' }, h('h3', {}, title), count > 1 && remove),
+      h('div', { class: 'kfs-card-head' }, h('h3', {}, title), index > 0 && remove),
       h('div', { class: 'kfs-fields' }, ...keys.map(key => this.#field(view, ['machines', index, key]))),
     );
   }
 
-  async #addMachines(view: PlanView, count: number, joining: PlanValue[]): Promise<void> {
-    const first = valueAt(view.fields, ['machines']) ? count : 0;
+  /** The new machines follow from the form as it is now, saved or not. */
+  async #addMachines(count: number, more: number): Promise<void> {
+    const view = await ask({ type: 'plan.view', edits: this.#edits });
+    if (!view) return;
+    const joining = view.joining[more - 1] ?? (more === 1 ? [NEW_MACHINE] : undefined);
+    if (!joining) {
+      announce(
+        view.problems.length > 0
+          ? 'Correct the plan first, because the new machines take their addresses from it.'
+          : 'The subnet has no two free addresses after the first machine, or its disks have names of their own. Add one machine at a time.',
+      );
+      return;
+    }
     for (const [index, value] of joining.entries())
-      this.#edits = withEdit(this.#edits, { path: ['machines', first + index], value });
+      this.#edits = withEdit(this.#edits, { path: ['machines', count + index], value });
     await this.#look(true);
     this.querySelectorAll<HTMLElement>('.kfs-machine-card')[count]?.querySelector('input')?.focus();
   }
@@ -229,7 +239,7 @@ export class KfsPlan extends HTMLElement {
     return field.element;
   }
 
-  #judge({ problems, stale, text, file, exists }: PlanView): void {
+  #judge({ problems, stale, text, file, exists, fields }: PlanView): void {
     const placed = new Set<PlanProblem>();
     for (const field of this.#fields) {
       const own = problems.filter(({ path }) => startsWith(path, field.path));
@@ -238,7 +248,7 @@ export class KfsPlan extends HTMLElement {
     }
     const others = problems.filter(problem => !placed.has(problem));
     this.#general.replaceChildren(
-      ...others.map(({ line, message, next }) => h('li', {}, `Line ${line}: ${withNext(message, next)}`)),
+      ...others.map(problem => h('li', {}, ...withCode(`Line ${problem.line}: ${problemWords(problem)}`))),
     );
     show(this.#general, others.length > 0);
     setText(this.#preview, text);
@@ -252,7 +262,30 @@ export class KfsPlan extends HTMLElement {
     );
     this.#save.disabled = problems.length > 0 || !changed;
     this.#undoEdits.disabled = this.#edits.length === 0;
-    this.#tellStale(stale);
+    if (problems[0]) this.#tellObstacle(problems[0], problems.length - 1, fields);
+    else this.#tellStale(stale);
+  }
+
+  /** Beside the disabled Save, because the field with the problem may be far away. */
+  #tellObstacle(problem: PlanProblem, more: number, fields: PlanView['fields']): void {
+    const field = this.#fields.find(({ path }) => startsWith(problem.path, path));
+    const machine = field?.path[0] === 'machines' && valueAt(fields, [...field.path.slice(0, 2), 'name']);
+    const place = field ? `${labelOf(field.path)}${machine ? ` of ${machine}` : ''}` : `line ${problem.line}`;
+    const go = () => {
+      field?.element.closest('details')?.setAttribute('open', '');
+      const target = field?.element.querySelector<HTMLElement>('input, select') ?? this.#general;
+      target.focus({ preventScroll: true });
+      target.scrollIntoView({ block: 'center' });
+    };
+    this.#stale.classList.add('some');
+    this.#stale.replaceChildren(
+      h(
+        'p',
+        {},
+        ...withCode(`You can’t save yet: ${problem.message}${more > 0 ? ` (and ${more} more)` : ''}. `),
+        h('button', { type: 'button', class: 'kfs-button', onclick: go }, `Go to ${place}`),
+      ),
+    );
   }
 
   #tellStale(stale: PlanView['stale']): void {

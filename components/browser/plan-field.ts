@@ -1,6 +1,6 @@
 /** One field of the plan's form: label, explanation from the schema, the problem with it below. */
 import type { PlanProblem, PlanSchema, PlanValue } from '../../runner/protocol/messages.ts';
-import { freshId, h, setText, show } from './dom.ts';
+import { freshId, h, show, withCode } from './dom.ts';
 import { labelOf, listOf, type Path } from './plan-edits.ts';
 import { withNext } from './words.ts';
 
@@ -65,9 +65,15 @@ export function planField(
     labelOf(path),
     list ? h('span', { class: 'kfs-unit' }, ' (separate several values with spaces)') : undefined,
   );
-  return framed(path, id, [label, control], schema, problem =>
-    control.setAttribute('aria-invalid', String(problem)),
-  );
+  // An empty field is no mistake before the reader has typed in it.
+  let isAwaited = text === '' && !schema.enum;
+  control.addEventListener('input', () => {
+    isAwaited = false;
+  });
+  return framed(path, id, [label, control], schema, problem => {
+    control.setAttribute('aria-invalid', String(problem && !isAwaited));
+    control.toggleAttribute('data-awaited', problem && isAwaited);
+  });
 }
 
 /** A set of words: check boxes. */
@@ -107,12 +113,18 @@ function framed(
     path,
     element,
     say(problems) {
-      setText(problem, problems.map(({ message, next }) => withNext(message, next)).join(' '));
+      problem.replaceChildren(...withCode(problems.map(problemWords).join(' ')));
       show(problem, problems.length > 0);
       mark(problems.length > 0);
     },
   };
 }
+
+export const problemWords = ({ message, next }: PlanProblem): string =>
+  withNext(
+    message.replace(/^(the|there|this|two|no|a)\b/, word => word[0]!.toUpperCase() + word.slice(1)),
+    next,
+  );
 
 /** Backquotes are for Markdown; a form has none. */
 const plain = (text: string): string => text.replaceAll('`', '');

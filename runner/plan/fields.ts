@@ -103,7 +103,7 @@ export const mac = text(/^[0-9A-Fa-f:.-]+$/)
 function macProblem(text: string): string | undefined {
   if (!FORMS.test(text)) {
     return say(
-      `${quoted(text)} is not a MAC address`,
+      text === '' ? 'the MAC address is missing' : `${quoted(text)} is not a MAC address`,
       'write six pairs of hexadecimal digits, such as `52:54:00:00:00:01`',
     );
   }

@@ -15,7 +15,7 @@ import { Refused } from './refused.ts';
 
 /** What the form begins with: one machine, in a network as most routers make it. */
 const PROPOSAL = `# The plan: one file that describes your cluster. Every field is explained on the Plan page.
-name: kfs
+name: home
 domain: kfs.home.arpa
 
 network:
@@ -24,10 +24,10 @@ network:
   workstation: 192.168.1.10
 
 api:
-  address: 192.168.1.21
+  address: 192.168.1.254
 
 machines:
-  - name: node-1
+  - name: n1
     mac: 52:54:00:00:00:21
     address: 192.168.1.21
     roles: [etcd, control, storage, node]

@@ -8,14 +8,19 @@ import { KfsLink } from './kfs-link.ts';
 import { KfsRing } from './kfs-ring.ts';
 import { KfsStep } from './kfs-step.ts';
 import { watchLab } from './lab-notice.ts';
+import { watchRestart } from './restart-notice.ts';
 import { connect } from './runner.ts';
 import { watchSite } from './site-notice.ts';
 import { store } from './store.ts';
-import { dropToken, takeToken } from './token.ts';
+import { dropToken, hasTokenInAddress, takeToken } from './token.ts';
 
 /** Elements of single pages, fetched where they stand. */
 const PAGES: Record<string, () => Promise<Record<string, CustomElementConstructor>>> = {
   'kfs-matrix': () => import('./kfs-matrix.ts').then(({ KfsMatrix }) => ({ 'kfs-matrix': KfsMatrix })),
+  'kfs-overview': () =>
+    import('./kfs-overview.ts').then(({ KfsOverview }) => ({ 'kfs-overview': KfsOverview })),
+  'kfs-continue': () =>
+    import('./kfs-continue.ts').then(({ KfsContinue }) => ({ 'kfs-continue': KfsContinue })),
   'kfs-replay': () => import('./kfs-replay.ts').then(({ KfsReplay }) => ({ 'kfs-replay': KfsReplay })),
   'kfs-plan': () => import('./kfs-plan.ts').then(({ KfsPlan }) => ({ 'kfs-plan': KfsPlan })),
   'kfs-stuck': () => import('./kfs-stuck.ts').then(({ KfsStuck }) => ({ 'kfs-stuck': KfsStuck })),
@@ -26,6 +31,8 @@ const PAGES: Record<string, () => Promise<Record<string, CustomElementConstructo
 };
 
 function start(): void {
+  // A new URL that differs only in its token doesn't load the page again.
+  addEventListener('hashchange', () => hasTokenInAddress() && location.reload());
   const token = takeToken();
   const root = document.documentElement;
   if (!token) {
@@ -42,6 +49,7 @@ function start(): void {
   connect(token);
   addFurniture();
   watchSite();
+  watchRestart(token);
   watchLab();
   define({ 'kfs-ring': KfsRing, 'kfs-chapter': KfsChapter, 'kfs-link': KfsLink, 'kfs-step': KfsStep });
   for (const [tag, load] of Object.entries(PAGES)) {

@@ -52,6 +52,6 @@ export class KfsLink extends HTMLElement {
     setText(this.#text, short);
     this.title = long;
     const worthSaying = state !== 'connecting' && (state !== 'on' || before === 'waiting');
-    if (aloud && worthSaying && before !== state) announce(long);
+    if (aloud && worthSaying && before !== state) announce(long, state !== 'token-wrong');
   }
 }

@@ -3,7 +3,6 @@ import type { AskType, Question, Replies } from '../../runner/protocol/messages.
 import { announce } from './announce.ts';
 import { Link, RefusedError } from './link.ts';
 import { store } from './store.ts';
-import { dropToken } from './token.ts';
 import { withNext } from './words.ts';
 
 let link: Link | undefined;
@@ -12,10 +11,7 @@ export function connect(token: string): void {
   link = new Link(
     token,
     message => store.heard(message),
-    state => {
-      if (state === 'token-wrong') dropToken(token);
-      store.moved(state);
-    },
+    state => store.moved(state),
   );
 }
 

@@ -18,7 +18,18 @@ export function takeToken(): string | null {
   }
 }
 
-/** The runner knows it no longer. */
+export const hasTokenInAddress = (): boolean => IN_FRAGMENT.test(location.hash);
+
+/** The newest token that any tab has taken. */
+export function storedToken(): string | null {
+  try {
+    return localStorage.getItem(KEY);
+  } catch {
+    return null;
+  }
+}
+
+/** No runner has this address any more. */
 export function dropToken(stale: string): void {
   try {
     // Another tab may have got a newer one meanwhile.

@@ -91,6 +91,8 @@ export type ClientMessage =
     }
   | ({ type: 'series'; destroy?: string[] } & SeriesAsk)
   | ({ type: 'series.preview' } & SeriesAsk)
+  /** Runs the checks of all finished steps, as `kfs check` does. */
+  | { type: 'series.check'; request: number; book: string }
   | { type: 'series.stop'; request: number; id: number }
   | { type: 'stop'; request: number; run: string; force: boolean }
   | { type: 'hands'; request: number; run: string }
@@ -122,6 +124,7 @@ export type ClientMessage =
 export interface Replies {
   run: { run: string; outcome: string; reason: string };
   series: { id: number };
+  'series.check': { id: number };
   'series.preview': { destroying: { step: string; subject: string; destroys: string }[] };
   stuck: { machines: StuckMachine[] };
   'series.stop': null;
@@ -138,8 +141,8 @@ export interface Replies {
   'plan.view': PlanView;
   'plan.save': PlanView;
   certificates: { certificates: CertificateSummary[]; folder: string };
-  /** `until`: ISO 8601. */
-  newcomers: { left: number; until: string };
+  /** `until`: ISO 8601. `serving`: machines are welcome, and the service that starts them runs. */
+  newcomers: { left: number; until: string; serving: boolean };
   'lab.retry': null;
 }
 export type Ask = Extract<ClientMessage, { request: number }>;

@@ -62,6 +62,7 @@ const client = z.discriminatedUnion('type', [
   }),
   asked('series', { ...selection, destroy: z.array(name).max(500).optional() }),
   asked('series.preview', selection),
+  asked('series.check', { book: digest }),
   asked('series.stop', { id: number }),
   asked('stop', { run: name, force: z.boolean() }),
   asked('hands', { run: name }),

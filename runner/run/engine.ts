@@ -157,8 +157,8 @@ export class Engine implements Runner {
     return true;
   }
 
-  preview(selection: Selection): Previewed[] {
-    return preview(this.#core, selection);
+  preview(selection: Selection, options?: SeriesOptions): Previewed[] {
+    return preview(this.#core, selection, options);
   }
 
   destroying(selection: Selection): Required<Previewed>[] {

@@ -116,7 +116,7 @@ export interface Runner {
   /** Other machines get these names, so what was done on the former ones no longer counts. */
   forget(machines: string[]): Promise<void>;
   /** What `series` would run. */
-  preview(selection: Selection): Previewed[];
+  preview(selection: Selection, options?: SeriesOptions): Previewed[];
   /** Of that, the cells for which the reader must type the machine's name. */
   destroying(selection: Selection): Required<Previewed>[];
   /** Tells a person which drills `series` would leave out. Empty if there are none. */

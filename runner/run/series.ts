@@ -31,8 +31,7 @@ export async function runSeries(
   options: SeriesOptions,
   settings: SeriesSettings,
 ): Promise<RunResult[]> {
-  // Checks cause no faults, so those of drills need no permission.
-  const selection = options.mode === 'check' ? { ...asked, drills: true } : asked;
+  const selection = selectionFor(asked, options);
   const results: RunResult[] = [];
   const aborted = new Promise<void>(resolve => {
     options.signal?.addEventListener('abort', () => resolve(), { once: true });
@@ -73,6 +72,10 @@ export async function runSeries(
   // A copy: what goes on after an abort is not part of the answer.
   return [...results];
 }
+
+/** Checks cause no faults, so those of drills need no permission. */
+const selectionFor = (asked: Selection, options?: SeriesOptions): Selection =>
+  options?.mode === 'check' ? { ...asked, drills: true } : asked;
 
 /** What the selection holds below a step, under the plan as it is now. */
 function after(core: Core, step: Step, selection: Selection): Planned[] {
@@ -205,14 +208,14 @@ const wouldRun = (step: Step, subject: string, why: string): RunResult => ({
 });
 
 /** What `runSeries` would run. */
-export function preview(core: Core, selection: Selection): Previewed[] {
-  return expand(core.book, core.cells(), selection).flatMap(({ step, subjects }) =>
-    subjects.map(subject => ({
-      step: step.id,
-      subject,
-      ...(step.destroys !== undefined && { destroys: step.destroys }),
-    })),
-  );
+export function preview(core: Core, asked: Selection, options?: SeriesOptions): Previewed[] {
+  const selection = selectionFor(asked, options);
+  return expand(core.book, core.cells(), selection).flatMap(planned => {
+    const { id, destroys } = planned.step;
+    return planned.subjects
+      .filter(subject => !options || stillWanted(core, selection, options, planned, subject))
+      .map(subject => ({ step: id, subject, ...(destroys !== undefined && { destroys }) }));
+  });
 }
 
 /** The cells that would really destroy something. What a step has made stays, unless the step is named and stale. */

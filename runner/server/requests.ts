@@ -3,8 +3,10 @@
 import type { Step } from '../book/manifest.ts';
 import { namesIn } from '../book/named.ts';
 import type { Ask, AskType, Replies } from '../protocol/messages.ts';
+import { environmentOf } from '../run/environment.ts';
 import type { Selection } from '../run/runner.ts';
 import { subjectsOfStep } from '../run/subjects.ts';
+import type { StatePaths } from '../state.ts';
 import type { Certificates } from './certificates.ts';
 import type { Hub } from './hub.ts';
 import type { NewcomersDesk, StuckDesk } from './newcomers-desk.ts';
@@ -17,6 +19,7 @@ import type { Source } from './source.ts';
 /** What the answers are made from. */
 export interface Services {
   hub: Hub;
+  paths: StatePaths;
   plan: PlanDesk;
   runs: Runs;
   certificates: Certificates;
@@ -54,6 +57,11 @@ const ANSWERS: Answers = {
   },
 
   'series.preview': ({ hub }, _client, ask) => ({ destroying: hub.runner.destroying(selectionOf(hub, ask)) }),
+
+  'series.check': ({ hub }, _client, { book }) => {
+    assertBook(hub, book);
+    return { id: hub.series.check() };
+  },
 
   'series.stop': ({ hub }, _client, { id }) => {
     hub.series.stop(id);
@@ -96,11 +104,13 @@ const ANSWERS: Answers = {
     return client.attach(session, Math.min(offset, session.total()), began);
   },
 
-  'shell.open': async ({ hub }, _client, { machine, size }) => {
+  'shell.open': async ({ hub, paths }, _client, { machine, size }) => {
     const known =
       machine === 'workstation' || hub.runner.plan()?.machines.some(({ name }) => name === machine);
     if (!known) throw new Refused('subject-unknown', `The plan has no machine ${machine}.`);
-    return { shell: await hub.shells.open(machine, size) };
+    const on = machine === 'workstation' ? machine : 'all';
+    const env = environmentOf(hub.runner.plan(), paths, { on }, machine);
+    return { shell: await hub.shells.open(machine, size, env) };
   },
 
   'shell.close': ({ hub }, _client, { shell }) => {
@@ -117,7 +127,7 @@ const ANSWERS: Answers = {
   'plan.view': ({ plan }, _client, { edits }) => plan.view(edits),
   'plan.save': ({ plan }, _client, { edits, digest }) => plan.save(edits, digest),
   certificates: ({ certificates }) => certificates(),
-  newcomers: ({ newcomers }, _client, { count }) => newcomers(count),
+  newcomers: ({ hub, newcomers }, _client, { count }) => newcomers(hub.runner.plan(), count),
   stuck: ({ hub, stuck }, _client, { retry }) => stuck(hub.runner.plan(), retry),
 
   'lab.retry': ({ hub }) => {
@@ -152,10 +162,13 @@ function assertNamed({ runner }: Hub, name: string): void {
     throw new Refused('step-unknown', `The book has nothing named ${name}.`, 'Reload the page.');
 }
 
-function selectionOf(hub: Hub, ask: Asked<'series' | 'series.preview'>): Selection {
-  if (ask.book !== hub.runner.manifest().digest) {
+function assertBook({ runner }: Hub, digest: string): void {
+  if (digest !== runner.manifest().digest)
     throw new Refused('step-changed', 'The book has changed since this page was loaded.', 'Reload the page.');
-  }
+}
+
+function selectionOf(hub: Hub, ask: Asked<'series' | 'series.preview'>): Selection {
+  assertBook(hub, ask.book);
   const { what, to, stale, subjects } = ask;
   const selection: Selection = { what, ...(to !== undefined && { to }) };
   if (stale) selection.stale = true;

@@ -32,8 +32,7 @@ export class Series {
 
   /** Starts a series of the page, and returns its id. */
   start(selection: Selection, title: string, destroy: string[]): number {
-    if (this.#current)
-      throw new Refused('busy', `“${this.#current.info.title}” is still running.`, 'Stop it first.');
+    this.#assertIdle();
     const unconfirmed = this.#runner.destroying(selection).find(({ subject }) => !destroy.includes(subject));
     if (unconfirmed) {
       const { step, subject } = unconfirmed;
@@ -44,6 +43,14 @@ export class Series {
     }
     // The pages learn of an error by the series' note.
     this.#run(selection, title, { by: 'page', mode: 'run', destroy }).catch(() => {});
+    return this.#last;
+  }
+
+  /** Starts the checks of all finished steps for the page, and returns the id of their series. */
+  check(): number {
+    this.#assertIdle();
+    const options = { by: 'page', mode: 'check', keepGoing: true } as const;
+    this.#run({ what: [] }, 'the checks of the whole book', options).catch(() => {});
     return this.#last;
   }
 
@@ -59,8 +66,13 @@ export class Series {
     this.#current?.abort.abort();
   }
 
+  #assertIdle(): void {
+    if (this.#current)
+      throw new Refused('busy', `“${this.#current.info.title}” is still running.`, 'Stop it first.');
+  }
+
   async #run(selection: Selection, title: string, options: SeriesOptions): Promise<Round> {
-    const mine = new Set(this.#runner.preview(selection).map(keyOf));
+    const mine = new Set(this.#runner.preview(selection, options).map(keyOf));
     const leftOut = options.mode === 'check' ? '' : this.#runner.leftOut(selection);
     const info: SeriesInfo = {
       id: ++this.#last,

@@ -53,7 +53,7 @@ export async function startServer({ runner, paths, site, port }: ServerOptions):
     newcomers: newcomersDesk(paths),
     stuck: stuckDesk(paths),
   };
-  const sockets = openSocketDoor(door, { hub, plan, runs, ...desks });
+  const sockets = openSocketDoor(door, { hub, paths, plan, runs, ...desks });
   http.on('upgrade', sockets.upgrade);
   try {
     door.port = await listen(http, port);

@@ -1,0 +1,31 @@
+/** On the cover: once the reader has run a step, "Begin" becomes "Continue", with a link to Progress. */
+import { standingWords } from '../../runner/progress.ts';
+import { h, setText, show } from './dom.ts';
+import { hasBegun, hrefOf, standing } from './standing.ts';
+import { store } from './store.ts';
+
+export class KfsContinue extends HTMLElement {
+  #progress = h('a', { href: '/progress/', class: 'how-far', hidden: true });
+  #undo: (() => void)[] = [];
+
+  connectedCallback(): void {
+    if (this.#undo.length > 0) return;
+    this.append(this.#progress);
+    this.#undo = [store.on('book', () => this.#render()), store.on('cells', () => this.#render())];
+    this.#render();
+  }
+
+  disconnectedCallback(): void {
+    for (const undo of this.#undo.splice(0)) undo();
+  }
+
+  #render(): void {
+    const now = standing();
+    const first = this.querySelector<HTMLAnchorElement>('a.first');
+    if (!now || !first || !hasBegun(now)) return;
+    first.href = now.next ? hrefOf(now.next) : '/progress/';
+    setText(first, now.next ? `Continue: ${now.next.title}` : 'No step is left to do');
+    setText(this.#progress, `Progress: ${standingWords(now)}`);
+    show(this.#progress, true);
+  }
+}

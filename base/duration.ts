@@ -39,6 +39,10 @@ export function duration(milliseconds: number): string {
   return inTwo(Math.round(seconds / 60), 'h', 'min');
 }
 
+/** For a page: no line ends between a number and its unit. */
+export const unbroken = (milliseconds: number): string =>
+  duration(milliseconds).replace(/(?<=\d) /g, '\u00a0');
+
 /** In a unit and the sixtieth of it; what is nothing is left out. */
 function inTwo(count: number, large: string, small: string): string {
   const parts = [

@@ -1,5 +1,5 @@
 /** One machine's line under a step: state, reason, and the buttons that make sense now. Buttons stay, and hide. */
-import { duration } from '../../base/duration.ts';
+import { duration, unbroken } from '../../base/duration.ts';
 import type { Cell } from '../../runner/protocol/messages.ts';
 import { h, setText, show } from './dom.ts';
 import { icon, STATUS_WORDS } from './icons.ts';
@@ -168,7 +168,7 @@ export class StepRow {
   #describe(): void {
     const cell = this.#cell;
     if (!cell) return;
-    const took = cell.durationMs === undefined ? '' : `, took ${duration(cell.durationMs)}`;
+    const took = cell.durationMs === undefined ? '' : `, took ${unbroken(cell.durationMs)}`;
     const since = started(cell.run);
     const words: Partial<Record<Cell['status'], string>> = {
       done: cell.provenAt === undefined ? cell.reason : `${ago(cell.provenAt)}${took}`,

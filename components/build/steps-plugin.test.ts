@@ -131,7 +131,7 @@ test('the recorded run is shown for its own text only', () => {
     drill: { digest: 'older', durationMs: 5, subject: 'm1', output: 'secret of old' },
   });
   const html = render(CHAPTER);
-  assert.match(html, /Took 2\.1 s in the recorded run\./);
+  assert.match(html, /Took 2\.1(\u00a0|&nbsp;)s in the recorded run\./);
   assert.match(html, /<details class="kfs-output"[^>]*>.*<samp>made &lt;it&gt;\n<\/samp>/s);
   assert.match(html, /The recorded run used an older text of this step\./);
   assert.ok(!html.includes('secret of old'));

@@ -60,7 +60,7 @@ test('a record of another text is said to be one', () => {
   const step = one('show="a" on="first"');
   const record = { durationMs: 3000, subject: 'm1' };
   assert.equal(recordWords(step, undefined), '');
-  assert.equal(recordWords(step, { ...record, digest: step.digest }), 'Took 3.0 s in the recorded run.');
+  assert.equal(recordWords(step, { ...record, digest: step.digest }), 'Took 3.0\u00a0s in the recorded run.');
   assert.equal(
     recordWords(step, { ...record, digest: 'x' }),
     'The recorded run used an older text of this step.',

@@ -1,6 +1,6 @@
 /** A step's line on the page, in words: where it runs and what to know before pressing Run. */
 
-import { duration } from '../../base/duration.ts';
+import { duration, unbroken } from '../../base/duration.ts';
 import { DEFAULT_TIMEOUT_MS } from '../../runner/book/attributes.ts';
 import { againForNewMachines } from '../../runner/book/growth.ts';
 import type { Step } from '../../runner/book/manifest.ts';
@@ -71,7 +71,7 @@ export function hintWords(step: Step): string[] {
 export function recordWords(step: Step, record: StepRecord | undefined): string {
   if (!record) return '';
   if (record.digest !== step.digest) return 'The recorded run used an older text of this step.';
-  return `Took ${duration(record.durationMs)} in the recorded run.`;
+  return `Took ${unbroken(record.durationMs)} in the recorded run.`;
 }
 
 export interface StepRecord {

@@ -1,0 +1,105 @@
+/** From what a reader types to places in the book, with Pagefind's index. */
+
+interface Place {
+  url: string;
+  /** HTML: escaped text, with `<mark>` around the words that match. */
+  excerpt: string;
+}
+interface Fragment extends Place {
+  content: string;
+  meta: { title?: string };
+  sub_results: (Place & { title: string; locations: number[] })[];
+}
+interface Result {
+  id: string;
+  data(): Promise<Fragment>;
+}
+
+/** The part of `pagefind.js` that we use. */
+export interface Pagefind {
+  options(options: object): Promise<void>;
+  search(query: string | null, options?: { filters: Record<string, string> }): Promise<{ results: Result[] }>;
+}
+
+export interface Hit extends Place {
+  title: string;
+  /** The heading within the page, if the words are below one. */
+  section?: string;
+}
+
+export interface Found {
+  /** Words that the book doesn't contain. There are no hits then. */
+  unknown: string[];
+  /** Each fetches its text when it's called. */
+  hits: (() => Promise<Hit>)[];
+}
+
+/** A page's title and standfirst say what it's about, and so count more than its text. */
+export const RANKING = {
+  pageLength: 0.1,
+  termFrequency: 0.1,
+  termSaturation: 2,
+  termSimilarity: 9,
+  metaWeights: { title: 8, description: 8 },
+};
+
+/** The words of a question that say nothing about its subject. */
+const FILLERS = new Set('a an the what is are does do how i to can my of why where'.split(' '));
+
+export async function find(pagefind: Pagefind, query: string): Promise<Found> {
+  const typed = query
+    .toLowerCase()
+    .replace(/\?\s*$/, '')
+    .split(/\s+/)
+    .filter(Boolean);
+  const isPhrase = /^".+"$/.test(query.trim());
+  const telling = typed.filter(word => isPhrase || !FILLERS.has(word));
+  const words = telling.length > 0 ? telling : typed;
+  const known = await Promise.all(words.map(word => isPhrase || isInBook(pagefind, word)));
+  const unknown = words.filter((_, index) => !known[index]);
+  if (words.length === 0 || unknown.length > 0) return { unknown, hits: [] };
+  const subject = words.join(' ');
+  const [defined, headed, found] = await Promise.all([
+    pagefind.search(null, { filters: { term: subject } }),
+    typed.length > 1 && !isPhrase ? withHeading(pagefind, typed.join(' ')) : [],
+    pagefind.search(subject),
+  ]);
+  const results = Map.groupBy([...defined.results, ...headed, ...found.results], ({ id }) => id);
+  const hits = [...results.values()].map(same => async () => hitOf(await same[0]!.data(), typed.join(' ')));
+  return { unknown, hits };
+}
+
+/** The pages on which a heading contains these very words. Pagefind gives a heading little more weight than text. */
+async function withHeading(pagefind: Pagefind, phrase: string): Promise<Result[]> {
+  const results = (await pagefind.search(`"${phrase}"`)).results.slice(0, 8);
+  const pages = await Promise.all(results.map(result => result.data()));
+  return results.filter((_, index) => pages[index]!.sub_results.some(section => isHeaded(section, phrase)));
+}
+
+const isHeaded = ({ title }: { title: string }, phrase: string): boolean =>
+  letters(title).includes(letters(phrase));
+
+/** For a word that it lacks, Pagefind takes the longest beginning that it has: `-D` for "dashboard". */
+async function isInBook(pagefind: Pagefind, word: string): Promise<boolean> {
+  if (letters(word) === '' || (await pagefind.search(`"${word}"`)).results.length > 0) return true;
+  // The reader may not have typed the whole word yet.
+  const { results } = await pagefind.search(word);
+  const best = await Promise.all(results.slice(0, 3).map(result => result.data()));
+  return best.some(({ content, meta }) => letters(`${meta.title} ${content}`).includes(letters(word)));
+}
+
+const letters = (text: string): string =>
+  text
+    .normalize('NFD')
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}\s]/gu, '');
+
+/** Leads to the section with these words in its heading, or else with the most matches. */
+function hitOf({ url, excerpt, meta, sub_results }: Fragment, phrase: string): Hit {
+  const title = meta.title ?? url;
+  const ranked = sub_results.toSorted((a, b) => b.locations.length - a.locations.length);
+  const best = ranked.find(section => isHeaded(section, phrase)) ?? ranked[0];
+  if (!best || best.url === url || best.url.endsWith('#_top'))
+    return { url, title, excerpt: best?.excerpt ?? excerpt };
+  return { url: best.url, title, section: best.title, excerpt: best.excerpt };
+}

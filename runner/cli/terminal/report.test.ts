@@ -82,3 +82,25 @@ test('a step that was refused before it began is named at the end, with the reas
   assert.match(text, /etcd-start.*n1.*refused: n1 is busy with `etcd-unit`\n/);
   assert.match(text, /1 refused/);
 });
+
+test('a pipe hears from a long step once a minute, with its newest line, until the step ends', t => {
+  t.mock.timers.enable({ apis: ['setInterval', 'Date'] });
+  const text = writtenBy(t, () => {
+    const reporter = terminalReporter(manifest, false, () => Date.now());
+    reporter.event({ type: 'run.started', run: 'a', step: 'build', subject: 'workstation' } as RunEvent);
+    t.mock.timers.tick(60_000);
+    const bytes: Uint8Array = Buffer.from(
+      'etcd built\r\n\r\x1b[Kkubernetes 41 %\r\x1b[Kkubernetes 42 %\r\x1b[K',
+    );
+    reporter.event({ type: 'run.output', run: 'a', bytes } as RunEvent);
+    t.mock.timers.tick(60_000);
+    reporter.event({ type: 'run.finished', run: 'a', outcome: 'done' } as RunEvent);
+    t.mock.timers.tick(60_000);
+  });
+  assert.deepEqual(text.replace(/ +/g, ' ').split('\n'), [
+    '… build workstation 1 min so far',
+    '… build workstation 2 min so far: kubernetes 42 %',
+    '✔ build workstation 2 min',
+    '',
+  ]);
+});

@@ -5,6 +5,7 @@ import type { Manifest } from '../../book/manifest.ts';
 import { isGood, type Outcome, type RunEvent, type RunFinished, type RunStarted } from '../../events.ts';
 import { type ChapterTime, chapterTimes } from '../../publish/chapter-times.ts';
 import type { RunResult } from '../../run/runner.ts';
+import { lastLine } from '../../run/words.ts';
 import { paint } from '../context.ts';
 import { withColours } from './printed.ts';
 import { Screen } from './screen.ts';
@@ -32,6 +33,8 @@ const MARK: Record<Outcome, string> = {
 
 /** Columns of the name of a machine, or `workstation`. */
 const SUBJECT_WIDTH = 11;
+/** How often a pipe or a log is told that a step still runs. */
+const STILL_MS = 60_000;
 
 interface Live {
   started: RunStarted;
@@ -39,6 +42,7 @@ interface Live {
   begun: number;
   tail: TailBuffer;
   check: string;
+  still?: NodeJS.Timeout;
 }
 
 /**
@@ -73,7 +77,14 @@ export function terminalReporter(
         const step = steps.get(event.step);
         if (step && step.chapter !== chapter) screen.tell(headOf(manifest, step.chapter));
         chapter = step?.chapter ?? chapter;
-        live.set(event.run, { started: event, begun: now(), tail: new TailBuffer(64 * 1024), check: '' });
+        const run: Live = { started: event, begun: now(), tail: new TailBuffer(64 * 1024), check: '' };
+        live.set(event.run, run);
+        // A terminal has the last line for this, and with `verbose` the step speaks for itself.
+        if (!process.stdout.isTTY && !verbose)
+          run.still = setInterval(
+            () => screen.tell(stillRunning(run, now() - run.begun, width)),
+            STILL_MS,
+          ).unref();
         screen.status(runningNow(live));
       } else if (event.type === 'run.output') {
         live.get(event.run)?.tail.push(event.bytes);
@@ -84,6 +95,7 @@ export function terminalReporter(
         if (run) run.check = event.output;
       } else if (event.type === 'run.finished') {
         const run = live.get(event.run);
+        clearInterval(run?.still);
         live.delete(event.run);
         printed.add(event.run);
         // A line that is written to the alternate screen would vanish with it.
@@ -97,6 +109,7 @@ export function terminalReporter(
       screen.status(runningNow(live));
     },
     end(results, left = false) {
+      for (const { still } of live.values()) clearInterval(still);
       screen.restore();
       const unstarted = results.filter(result => !isGood(result.outcome) && !printed.has(result.run));
       screen.tell([...unstarted.map(each => refusal(each, width)), timesOf(times.end(), width)].join(''));
@@ -122,6 +135,18 @@ function runningNow(live: Map<string, Live>): string {
   });
   const line = `… ${names.join(', ')}`.slice(0, (process.stdout.columns || 80) - 1);
   return names.length === 0 ? '' : paint('dim', line);
+}
+
+/** With the newest line that the step has printed. A progress bar ends its lines with a carriage return. */
+function stillRunning({ started, tail }: Live, took: number, width: number): string {
+  const newest = lastLine(
+    tail
+      .text(5)
+      .split(/[\r\n]/)
+      .findLast(line => lastLine(line) !== '') ?? '',
+  );
+  const head = `… ${started.step.padEnd(width)}  ${started.subject.padEnd(SUBJECT_WIDTH)} ${duration(took)} so far`;
+  return `${head}${newest && `: ${newest}`}\n`;
 }
 
 function finished(

@@ -8,6 +8,7 @@ import { searchIndex } from './components/build/search-index.ts';
 import { printRoute } from './components/print/route.ts';
 import { bookImports } from './components/site/book-imports.ts';
 import { bookModule } from './components/site/book-module.ts';
+import { commandsFor } from './components/site/commands.ts';
 import { glossaryOf } from './components/site/glossary.ts';
 import { inlineCode } from './components/site/inline-code.ts';
 import { loopbackPorts } from './components/site/loopback.ts';
@@ -15,6 +16,7 @@ import { movedAnchors, readReleased } from './components/site/moved.ts';
 import { notFoundPage } from './components/site/not-found.ts';
 import { openedPorts } from './components/site/opened-ports.ts';
 import { shownOutline } from './components/site/outline.ts';
+import { fieldsOf } from './components/site/plan-fields.ts';
 import { siteSettings } from './components/site/settings.ts';
 import { sidebarOf } from './components/site/sidebar.ts';
 import { startPage } from './components/site/start-page.ts';
@@ -24,6 +26,7 @@ import { readTimes } from './components/site/times.ts';
 import { placeOf, writtenFiles } from './components/site/written-files.ts';
 import { readBook } from './runner/book/compile.ts';
 import { readBenchmark } from './runner/cis/controls.ts';
+import { planJsonSchema } from './runner/plan/schema.ts';
 
 const site = siteSettings();
 const read = await readBook(site.book);
@@ -38,6 +41,14 @@ const shown = {
   loopback: loopbackPorts(read.chapters.map(({ parsed }) => parsed.source)),
   times: readTimes(site.book, read.manifest),
   benchmark: readBenchmark(site.book),
+  repository: read.outline.repository,
+  sources: Object.fromEntries(read.chapters.map(({ page }) => [page.slug, page.file])),
+  downloads: site.downloads,
+  commands: await commandsFor(
+    read.chapters.map(({ parsed }) => parsed.source),
+    site.root,
+  ),
+  planFields: fieldsOf(planJsonSchema()),
   steps: Object.fromEntries(
     read.manifest.steps.map(step => [step.id, placeOf(step, read.manifest.chapters).href]),
   ),
@@ -85,7 +96,7 @@ export default defineConfig({
         ['Head', 'Header', 'PageTitle', 'Sidebar', 'Footer'].map(name => [name, override(name)]),
       ),
     }),
-    searchIndex(),
+    searchIndex(glossary),
   ],
   vite: {
     plugins: [bookModule(shown), bookImports(site)],

@@ -2,6 +2,8 @@
 # a chapter whose file does not exist is shown in the outline as not written yet, and nowhere else.
 # `ends` says what holds when the chapter is done; the outline page shows it.
 title: Kubernetes From Scratch
+# Where the book is published, for the clone command and the edit links. Without it, the site offers an archive.
+# repository: https://HOST/OWNER/NAME
 # The steps that commands run: `kfs install` for a new machine's config, and `kfs plan remove`.
 hooks:
   config: os-config
@@ -209,3 +211,4 @@ parts:
       - { slug: cis, title: The CIS benchmark }
       - { slug: shell, title: Shell idioms }
       - { slug: turns, title: Turns and health tests }
+      - { slug: reference, title: Commands and plan fields }

@@ -77,7 +77,7 @@ Check:
 
 Checkout:
   text: >-
-    The directory on your workstation that `git clone` created for this project. Steps know it as `$KFS_BOOK`.
+    The directory on your workstation into which you cloned or unpacked this project. Steps know it as `$KFS_BOOK`.
   see: [State directory, Workstation]
 
 CNI:

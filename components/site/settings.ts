@@ -4,6 +4,13 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { slugOfFile } from '../../runner/book/slug.ts';
 
+/** Files at the root of the site that its pages offer. */
+export interface Downloads {
+  pdf?: { file: string; bytes: number };
+  /** An archive that unpacks to `folder`. Unless it's `locked`, the reader has to install its packages. */
+  project?: { file: string; bytes: number; folder: string; locked: boolean };
+}
+
 export interface SiteSettings {
   /** The checkout, where `astro.config.mjs` is. */
   root: string;
@@ -18,6 +25,7 @@ export interface SiteSettings {
   cache: string;
   /** The site is built to be printed, and has the page that holds the whole book. */
   print: boolean;
+  downloads: Downloads;
 }
 
 /** `/book` and `book/` become `/book/`; nothing becomes `/`. */
@@ -39,6 +47,7 @@ export function siteSettings(env: NodeJS.ProcessEnv = process.env): SiteSettings
     out: resolve(root, env.KFS_SITE_OUT ?? 'dist'),
     cache: resolve(root, env.KFS_SITE_CACHE ?? join('node_modules', '.cache', 'kfs-site', 'dev')),
     print: env.KFS_SITE_PRINT === '1',
+    downloads: JSON.parse(env.KFS_SITE_DOWNLOADS ?? '{}') as Downloads,
   };
 }
 

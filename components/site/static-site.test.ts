@@ -10,7 +10,7 @@ import { gzipSync } from 'node:zlib';
 import AxeBuilder from '@axe-core/playwright';
 import { type Browser, chromium, type Page } from '@playwright/test';
 import { compileBook } from '../../runner/book/compile.ts';
-import { buildSite } from '../../runner/publish/build-site.ts';
+import { publishSite } from '../../runner/publish/publish-site.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 
 const BASE = '/book/';
@@ -26,7 +26,7 @@ let browser: Browser | undefined;
 let pages: string[] = [];
 
 before(async () => {
-  await buildSite({ book: CHECKOUT, base: BASE, out: site });
+  await publishSite({ book: CHECKOUT, base: BASE, out: site });
   server = createServer(serveFile).listen(0, '127.0.0.1');
   await new Promise(listening => server.once('listening', listening));
   origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -101,6 +101,14 @@ test('all links, pictures, styles and scripts of all pages resolve under the sub
 const hasAnchor = (html: string, hash: string): boolean =>
   html.includes(` id="${decodeURIComponent(hash.slice(1))}"`);
 
+test('a reader can get the runner, and look up every command and field', () => {
+  const html = (page: string) => readFileSync(join(site, page, 'index.html'), 'utf8');
+  for (const page of ['', 'before/how-to-read'])
+    assert.match(html(page), /href="\/book\/kubernetes-from-scratch\.tar\.gz"|git clone [^<]*https:/);
+  for (const id of ['kfs-run', 'kfs-plan-init', 'field-machines-mac'])
+    assert.ok(hasAnchor(html('appendices/reference'), `#${id}`), id);
+});
+
 test('previous and next lead through the whole book in its order', async () => {
   const manifest = await compileBook(CHECKOUT);
   const order = ['outline', ...manifest.chapters.flatMap(chapter => chapter.pages.map(page => page.slug))];
@@ -131,12 +139,31 @@ test('the search finds a command’s option and leads to it under the sub-path',
 }, async () => {
   const page = await open(`${BASE}before/rules/`);
   await page.keyboard.press('Control+k');
-  await page.locator('#starlight__search input').fill('--dry-run first-step');
-  const hit = page.locator('.pagefind-ui__result-link', { hasText: 'States' });
+  await page.getByRole('dialog').getByRole('combobox').fill('--dry-run first-step');
+  const hit = page.getByRole('dialog').getByRole('option', { name: /^States/ });
   await hit.first().waitFor();
   await hit.first().click();
   await page.waitForURL(url => url.pathname === `${BASE}before/states/`);
   assert.match(await page.locator('main').innerText(), /--dry-run first-step/);
+  await page.close();
+});
+
+test('the search answers a newcomer’s questions', { skip: noBrowser }, async () => {
+  const page = await open(`${BASE}before/rules/`);
+  await page.keyboard.press('Control+k');
+  const dialog = page.getByRole('dialog');
+  const best = async (query: string) => {
+    await dialog.getByRole('combobox').fill(query);
+    await dialog.getByRole('status').getByText(query).waitFor();
+    const links = await dialog
+      .getByRole('option')
+      .evaluateAll(all => all.map(each => each.getAttribute('href')));
+    return links.slice(0, 5).map(link => link?.slice(BASE.length));
+  };
+  assert.equal((await best('what is a pod'))[0], 'appendices/glossary/#pod');
+  assert.ok((await best('add a machine')).some(link => link?.startsWith('many-machines/scale-out/')));
+  assert.match((await best('replace a machine'))[0] ?? '', /replace-a-machine/);
+  assert.deepEqual(await best('dachshund'), []);
   await page.close();
 });
 

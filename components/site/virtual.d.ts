@@ -9,5 +9,11 @@ declare module 'virtual:book' {
   export const benchmark: import('../../runner/cis/controls.ts').Benchmark | undefined;
   /** Where each step is, below the book's base, by its id. */
   export const steps: Record<string, string>;
+  export const repository: import('../../runner/book/repository.ts').Repository | undefined;
+  /** The file of each page, below the book's folder, by its slug. */
+  export const sources: Record<string, string>;
+  export const downloads: import('./settings.ts').Downloads;
+  export const commands: import('./commands.ts').CommandEntry[];
+  export const planFields: import('./plan-fields.ts').PlanField[];
   export const times: import('./times.ts').Times | undefined;
 }

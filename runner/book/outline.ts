@@ -3,6 +3,7 @@
 import { parseDocument } from 'yaml';
 import type { Finding } from './finding.ts';
 import type { WrittenHooks } from './hooks.ts';
+import { type Repository, repositoryOf } from './repository.ts';
 import { slugOfFile } from './slug.ts';
 
 export interface OutlinePage {
@@ -27,6 +28,7 @@ export interface Outline {
   /** Files that are pages of the site but no chapters: the start page, 404 and, with a book.yaml, all at the root. */
   pages: string[];
   hooks?: WrittenHooks;
+  repository?: Repository;
   findings: Finding[];
 }
 
@@ -36,6 +38,7 @@ interface WrittenPage {
 }
 interface Written {
   title?: string;
+  repository?: unknown;
   hooks?: WrittenHooks['steps'];
   parts?: (WrittenPage & { numbered?: boolean; chapters?: (WrittenPage & { pages?: WrittenPage[] })[] })[];
 }
@@ -59,13 +62,21 @@ export function outlineFromYaml(yaml: string, file: string, files: readonly stri
   });
   const listed = new Set(pagesOf({ parts }).map(page => page.file));
   const others = files.filter(path => !listed.has(path));
-  const line = yaml.split('\n').findIndex(text => text.startsWith('hooks:')) + 1;
+  const placeOf = (key: string) => {
+    const line = yaml.split('\n').findIndex(text => text.startsWith(`${key}:`)) + 1;
+    return { file, line, column: 1 };
+  };
+  const repository = written.repository ? repositoryOf(written.repository) : undefined;
   return {
     title: written.title ?? '',
-    ...(written.hooks && { hooks: { steps: written.hooks, place: { file, line, column: 1 } } }),
+    ...(written.hooks && { hooks: { steps: written.hooks, place: placeOf('hooks') } }),
+    ...(repository && { repository }),
     parts,
     pages: others.filter(path => !path.includes('/')),
-    findings: others.filter(path => path.includes('/')).map(path => unlisted(path, file)),
+    findings: [
+      ...others.filter(path => path.includes('/')).map(path => unlisted(path, file)),
+      ...(written.repository && !repository ? [badRepository(placeOf('repository'))] : []),
+    ],
   };
 }
 
@@ -96,6 +107,14 @@ const unlisted = (path: string, outline: string): Finding => ({
   what: "the page isn't in the outline",
   why: "readers wouldn't find it",
   mend: `add it to ${outline}`,
+});
+
+const badRepository = (place: Finding['place']): Finding => ({
+  place,
+  rule: 'outline',
+  what: "`repository` isn't the public address of a repository",
+  why: 'the book makes its clone command and its edit links from it',
+  mend: 'write https://HOST/OWNER/NAME, and add #BRANCH unless the branch is main',
 });
 
 const empty = (findings: Finding[]): Outline => ({ title: '', parts: [], pages: [], findings });

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { cp, mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
+import type { Downloads } from '../../components/site/settings.ts';
 import { CHECKOUT } from '../state.ts';
 import { inTurn } from './build-lock.ts';
 
@@ -17,6 +18,10 @@ export interface BuildOptions {
   log?: (text: string) => void;
   /** With the page that holds the whole book, to be printed. */
   print?: boolean;
+  /** What the pages offer for download. */
+  downloads?: Downloads;
+  /** Further files for the root of the site: the name there, and the file to copy. */
+  files?: Record<string, string>;
   /** Ends the build; the site that was there stays. */
   signal?: AbortSignal;
 }
@@ -42,6 +47,8 @@ export async function buildSite(options: BuildOptions): Promise<void> {
     await inTurn(join(CACHE, 'turn'), build, options.signal);
     await mkdir(dirname(out), { recursive: true });
     await cp(join(aside, 'site'), fresh, { recursive: true });
+    for (const [name, file] of Object.entries(options.files ?? {}))
+      await cp(file, join(fresh, name), { dereference: true });
     if (existsSync(out)) await rename(out, old);
     await rename(fresh, out);
   } finally {
@@ -58,7 +65,10 @@ async function refuseForeign(out: string): Promise<void> {
   });
 }
 
-async function runAstro({ book, base, out, log, print, signal }: BuildOptions, cache: string): Promise<void> {
+async function runAstro(
+  { book, base, out, log, print, downloads, signal }: BuildOptions,
+  cache: string,
+): Promise<void> {
   // A start that finds the site in the cache doesn't need execa.
   const { execa } = await import('execa');
   const child = execa(process.execPath, [ASTRO, 'build'], {
@@ -69,6 +79,7 @@ async function runAstro({ book, base, out, log, print, signal }: BuildOptions, c
       KFS_SITE_BASE: base,
       KFS_SITE_OUT: out,
       KFS_SITE_CACHE: cache,
+      KFS_SITE_DOWNLOADS: JSON.stringify(downloads ?? {}),
       ...(print && { KFS_SITE_PRINT: '1' }),
     },
     stdin: 'ignore',

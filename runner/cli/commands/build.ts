@@ -1,7 +1,7 @@
 /** `kfs build`: the book as a static site, for any base path, readable with no runner behind it; or as a PDF. */
 import { join, resolve } from 'node:path';
 import { type Command, Option } from 'commander';
-import { type BuildOptions, buildSite } from '../../publish/build-site.ts';
+import type { BuildOptions } from '../../publish/build-site.ts';
 import { CHECKOUT, INSTALLED } from '../../state.ts';
 import { globals, paint } from '../context.ts';
 import { interruptible } from '../terminal/interruptible.ts';
@@ -10,6 +10,7 @@ interface Flags {
   base: string;
   out: string;
   pdf?: string | true;
+  withPdf?: string;
   paper: string;
   quiet: boolean;
 }
@@ -25,11 +26,15 @@ export function register(program: Command): void {
       'folder for the site; replaces a site that is already there',
       INSTALLED ? resolve('dist') : join(CHECKOUT, 'dist'),
     )
+    .option(
+      '--with-pdf <file>',
+      'a PDF for the site to offer (default: the one that --pdf has written here, if any)',
+    )
     .addOption(
       new Option(
         '--pdf [file]',
         "write a PDF instead of the site (default: named after the book's title, in the current directory)",
-      ).conflicts(['base', 'out']),
+      ).conflicts(['base', 'out', 'withPdf']),
     )
     .addOption(new Option('--paper <size>', 'paper of the PDF').choices(['a4', 'letter']).default('a4'))
     .option('--quiet', 'print only errors', false)
@@ -47,7 +52,9 @@ export function register(program: Command): void {
 
 const HELP = `
 The site is complete without a runner: readers can copy the steps from it. To
-run the steps from the page, they use kfs start.
+run the steps from the page, they use kfs start. The site tells them how to
+clone the project if content/book.yaml names its repository. Otherwise, it offers
+the project as an archive.
 
 A PDF takes a few minutes. It needs the Debian packages chromium and
 poppler-utils. kfs installs them if that needs no password.
@@ -61,7 +68,7 @@ poppler-utils. kfs installs them if that needs no password.
 /** What was written, as `--json` tells it. */
 async function write(
   book: string,
-  { base, out, pdf, paper }: Flags,
+  { base, out, pdf, withPdf, paper }: Flags,
   signal: AbortSignal,
   log: BuildOptions['log'],
 ): Promise<{ out: string; base?: string; pages?: number }> {
@@ -70,6 +77,7 @@ async function write(
     const file = pdf === true ? undefined : pdf;
     return printBook({ book, paper, file, signal, say: text => log?.(`${text}\n`) });
   }
-  await buildSite({ book, base, out, signal, log });
+  const { publishSite } = await import('../../publish/publish-site.ts');
+  await publishSite({ book, base, out, pdf: withPdf, signal, log });
   return { out: resolve(out), base };
 }

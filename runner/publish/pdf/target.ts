@@ -9,18 +9,23 @@ import { readBook } from '../../book/compile.ts';
 
 /** The file that the user named, or one in the current directory by the book's title: `kubernetes-from-scratch.pdf`. */
 export async function targetFile(book: string, named?: string): Promise<string> {
-  const file = resolve(named ?? `${slug(await titleOf(book)) || 'book'}.pdf`);
+  const file = resolve(named ?? `${await fileNameOf(book)}.pdf`);
   await refuseForeign(file);
   return file;
 }
 
-const titleOf = async (book: string): Promise<string> => shownOutline(book, await readBook(book)).title;
+/** The book's title as the name of a file, without an extension. */
+export const fileNameOf = async (book: string): Promise<string> =>
+  slug(shownOutline(book, await readBook(book)).title) || 'book';
+
+export const isPdf = async (file: string): Promise<boolean> =>
+  (await stat(file)).isFile() && (await beginning(file)) === '%PDF-';
 
 /** Only a PDF or an empty file is replaced: a mistyped name must not cost anybody a document. */
 async function refuseForeign(file: string): Promise<void> {
   if (!existsSync(file)) return;
   const found = await stat(file);
-  if (found.isFile() && (found.size === 0 || (await beginning(file)) === '%PDF-')) return;
+  if ((found.isFile() && found.size === 0) || (await isPdf(file))) return;
   throw new KfsError('refused', `${file} exists and is not a PDF; printing would replace it`, {
     next: 'Name another file behind --pdf, or remove this one.',
   });

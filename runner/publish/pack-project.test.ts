@@ -1,0 +1,39 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { test } from 'node:test';
+import { execa } from 'execa';
+import { packProject } from './pack-project.ts';
+
+const PROJECT = {
+  kfs: '#!/bin/sh\n',
+  'package.json': '{"name":"book","version":"1.0.0"}',
+  'package-lock.json': '{}',
+  'runner/a file.ts': '',
+};
+
+for (const git of [true, false]) {
+  test(`${git ? 'with' : 'without'} git, the archive unpacks to a checkout, and leaves out the reader’s keys`, async t => {
+    const folder = mkdtempSync(join(tmpdir(), 'kfs-pack-'));
+    t.after(() => rmSync(folder, { recursive: true, force: true }));
+    const root = join(folder, 'project');
+    for (const [name, text] of Object.entries({ ...PROJECT, 'my-state/pki/ca.key': 'secret' })) {
+      mkdirSync(dirname(join(root, name)), { recursive: true });
+      writeFileSync(join(root, name), text, { mode: name === 'kfs' ? 0o755 : 0o644 });
+    }
+    if (git)
+      for (const args of [['init'], ['add', ...Object.keys(PROJECT)]])
+        await execa('git', args, { cwd: root });
+    const archive = join(folder, 'book.tar.gz');
+    assert.deepEqual(await packProject(root, 'book', archive), { locked: true });
+    const { stdout } = await execa('tar', ['--extract', '--verbose', '--file', archive], { cwd: folder });
+    assert.deepEqual(
+      stdout.split('\n').sort(),
+      Object.keys(PROJECT)
+        .map(name => `book/${name}`)
+        .sort(),
+    );
+    assert.ok(statSync(join(folder, 'book', 'kfs')).mode & 0o100);
+  });
+}

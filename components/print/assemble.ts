@@ -1,5 +1,7 @@
 /** Runs in the browser that prints the book: fills `Book.astro` with the built pages, and makes their links lead inside. */
+import { fillIndex, numberIndex } from './book-index.ts';
 import { markLines } from './code-lines.ts';
+import { markReferences, numberReferences } from './references.ts';
 import { takeStyles } from './styles.ts';
 
 const base = document.body.dataset.base?.replace(/\/*$/, '/') ?? '/';
@@ -9,9 +11,11 @@ const known = new Set(sections.map(({ id }) => id));
 await fillTitle();
 for (const section of sections) await fillPage(section);
 for (const link of document.querySelectorAll<HTMLAnchorElement>('.print-page a[href^="#"]')) findTarget(link);
+markReferences();
+fillIndex();
 await Promise.allSettled([...document.images].map(image => image.decode()));
 await document.fonts.ready;
-Object.assign(window, { numberContents });
+Object.assign(window, { numberPlaces });
 document.documentElement.dataset.assembled = '';
 
 /** The cover of the start page, when the book has one; its own title otherwise. */
@@ -67,9 +71,11 @@ function findTarget(link: HTMLAnchorElement): void {
 }
 
 /** For the program that prints, which knows the sheets after the first time. */
-function numberContents(sheets: Record<string, number>): void {
+function numberPlaces(sheets: Record<string, number>): void {
   for (const number of document.querySelectorAll<HTMLElement>('.print-contents .sheet'))
     number.textContent = String(sheets[number.dataset.of ?? ''] ?? '');
+  numberReferences(sheets);
+  numberIndex(sheets);
 }
 
 async function fetchPage(path: string): Promise<{ page: Document; url: string }> {

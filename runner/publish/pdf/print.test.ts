@@ -19,6 +19,7 @@ const skip = lacks.length > 0 && `this host lacks ${lacks.join(', ')}`;
 const LONG = `echo ${Array.from({ length: 30 }, (_, i) => `word-${i}`).join(' ')} the-very-end`;
 const FILES = {
   'book.yaml': `title: "A Book, Printed"
+repository: https://example.org/ada/book
 parts:
   - slug: part
     title: The part
@@ -26,7 +27,14 @@ parts:
       - { slug: first, title: The first chapter, pages: [{ slug: later, title: Its later page }] }
       - { slug: second, title: The second chapter }
       - { slug: größe, title: Größe }
+  - slug: appendices
+    title: Appendices
+    chapters:
+      - { slug: glossary, title: Glossary }
 `,
+  'glossary.yaml': 'Quorum: More than half.\n',
+  'docs/appendices/01-glossary.mdx':
+    "---\ntitle: Glossary\n---\n\nimport Glossary from '../../../components/prose/Glossary.astro';\n\n<Glossary />\n",
   'docs/part/01-first.mdx': `---
 title: The first chapter
 ---
@@ -41,7 +49,10 @@ ${LONG}
 test -e folded-away
 \`\`\`
 `,
-  'docs/part/011-later.mdx': '---\ntitle: Its later page\n---\n\nLater.\n',
+  'docs/index.mdx':
+    "---\ntitle: A book\ntemplate: splash\n---\n\nimport Cover from '../../components/prose/Cover.astro';\n\n<Cover />\n",
+  'docs/part/011-later.mdx':
+    "---\ntitle: Its later page\n---\n\nimport GetProject from '../../../components/prose/GetProject.astro';\n\n<GetProject />\n",
   'docs/part/03-größe.mdx': '---\ntitle: Größe\n---\n\nBig.\n',
   'docs/part/02-second.mdx': `---
 title: The second chapter
@@ -50,7 +61,7 @@ title: The second chapter
 ${'A paragraph that fills the sheet.\n\n'.repeat(60)}
 ## The place
 
-Arrived.
+Arrived. A <Term>quorum</Term> is a <Term>quorum</Term>.
 `,
 };
 
@@ -103,6 +114,32 @@ test('links lead to the place in the book or to the web, and the outline to the 
   assert.match(xml, new RegExp(`<a href="[^"]*#${place}">the place</a>`));
   assert.match(xml, /<a href="https:\/\/example.org\/there">the web<\/a>/);
   assert.match(xml, new RegExp(`<item page="${place}">The place</item>`));
+});
+
+test('a cross-reference names its sheet, and the index those of terms and steps', { skip }, async () => {
+  const text = await sheets();
+  const sheetWith = (words: string) => text.findIndex(sheet => sheet.includes(words));
+  const [place, start] = [sheetWith('Arrived.'), sheetWith('Go to')];
+  assert.match(text[start]!, new RegExp(`the place\\s*\\(p\\.\\s${place}\\)\\s*or to the web\\.`));
+  const index = text[Number(/Index\s+(\d+)$/m.exec(text[sheetWith('Contents')]!)?.[1])] ?? '';
+  assert.match(index, new RegExp(`Quorum, ${place}, ${sheetWith('More than half')}$`, 'm'));
+  assert.match(index, new RegExp(`long ?, ${start}$`, 'm'));
+});
+
+test('the site offers the PDF that was printed here, and the repository that the book names', {
+  skip,
+}, async () => {
+  const out = join(folder, 'site');
+  await run(process.execPath, ...argv.slice(0, -1), '--out', out, '--base', '/book/');
+  const html = (page: string) => readFileSync(join(out, page, 'index.html'), 'utf8');
+  assert.match(html(''), /href="\/book\/a-book-printed\.pdf"/);
+  assert.deepEqual(readFileSync(join(out, 'a-book-printed.pdf')), readFileSync(pdf));
+  assert.match(html(''), /git clone https:\/\/example\.org\/ada\/book\.git/);
+  assert.match(html('part/later'), /data-code="git clone https:\/\/example\.org\/ada\/book\.git/);
+  assert.match(
+    html('part/later'),
+    /"https:\/\/example\.org\/ada\/book\/edit\/main\/content\/docs\/part\/011-later\.mdx"/,
+  );
 });
 
 test('a long line of code is there to its end, within the sheet; a folded check is open', {

@@ -1,6 +1,6 @@
 /**
  * The whole book as one PDF. Chromium lays out the page that `components/print` makes, and prints it twice, because the
- * table of contents can name the sheets only when they are known.
+ * contents, the cross-references, and the index can name the sheets only when they are known.
  */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
@@ -44,8 +44,8 @@ export async function printBook(options: PrintOptions): Promise<{ out: string; p
     say('laying out the book');
     const page = await openBook(browser, server, paper);
     await writeFile(draft, await page.pdf({ preferCSSPageSize: true }));
-    await page.evaluate(`numberContents(${JSON.stringify(await sheetsOf(draft))})`);
-    say('printing it, with page numbers in the contents');
+    await page.evaluate(`numberPlaces(${JSON.stringify(await sheetsOf(draft))})`);
+    say('printing it, with page numbers');
     const links = { outline: true, tagged: true };
     const pdf = await page.pdf({ preferCSSPageSize: true, printBackground: true, ...links });
     await writeFile(draft, pdf);

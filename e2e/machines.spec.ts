@@ -1,10 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Locator } from '@playwright/test';
+import { markServing } from '../runner/install/serving.ts';
 import { button, expect, outputOf, prove, rowOf, runButton, test } from './support/test.ts';
 
 test.use({ machines: ['n1', 'n2', 'n3'] });
 
 const PAGE = '/cluster/machines/';
+
+/** The dock opens with a terminal. This adds one on a machine. */
+async function addTerminal(dock: Locator, machine: string): Promise<void> {
+  await expect(dock.locator('.xterm-rows')).toContainText(/[#$]/);
+  await dock.getByLabel('Machine', { exact: true }).selectOption(machine);
+  await dock.getByRole('button', { name: 'New terminal' }).click();
+  await expect(dock.getByLabel(`Terminal on ${machine}`, { exact: true }).first()).toBeAttached();
+  await expect(dock.locator('.xterm-rows')).toContainText(/[#$]/);
+}
 
 test('a role fans out: each machine has its own line, state and output', async ({ page, runner }) => {
   await page.goto(runner.at(PAGE));
@@ -52,9 +63,7 @@ test('a drifted machine is found by Re-check', async ({ page, runner }) => {
   await prove(page, 'note', 'n2');
   await page.keyboard.press('Control+`');
   const dock = page.getByRole('region', { name: 'Terminals' });
-  await dock.getByLabel('Machine').selectOption('n2');
-  await dock.getByRole('button', { name: 'New terminal' }).click();
-  await expect(dock.locator('.xterm-rows')).toContainText(/[#$]/);
+  await addTerminal(dock, 'n2');
   await dock.locator('.xterm').click();
   await page.keyboard.type('rm -r "$HOME/n2"; echo gone-$((20+22))\n');
   await expect(dock.locator('.xterm-rows')).toContainText('gone-42');
@@ -65,14 +74,13 @@ test('a drifted machine is found by Re-check', async ({ page, runner }) => {
 
 test('a terminal survives a reload, with what it has shown', async ({ page, runner }) => {
   await page.goto(runner.at('/basics/files/'));
+  await expect(runButton(page, 'greet')).toBeEnabled();
   await page.getByRole('button', { name: 'Terminal' }).first().click();
   const dock = page.getByRole('region', { name: 'Terminals' });
-  await dock.getByLabel('Machine').selectOption('n1');
-  await dock.getByRole('button', { name: 'New terminal' }).click();
-  await expect(dock.locator('.xterm-rows')).toContainText(/[#$]/);
+  await addTerminal(dock, 'n1');
   await expect(dock.locator('.xterm textarea')).toBeFocused();
-  await page.keyboard.type('echo mark-$((40+2))\n');
-  await expect(dock.locator('.xterm-rows')).toContainText('mark-42');
+  await page.keyboard.type('echo mark-$((40+2)) $KFS_MACHINE $KFS_ADDRESS\n');
+  await expect(dock.locator('.xterm-rows')).toContainText('mark-42 n1 10.99.0.11');
   await page.reload();
   await expect(dock.locator('.xterm-rows')).toContainText('mark-42');
   await dock.locator('.xterm').click();
@@ -88,6 +96,7 @@ test('the matrix shows every step by every machine, live, and leads to the trans
   runner,
 }) => {
   await page.goto(runner.at('/progress/'));
+  await page.getByText('Every step on every machine').click();
   const grid = page.getByRole('grid', { name: 'Steps by machines' });
   await expect(grid.getByRole('columnheader')).toHaveText(['Step', 'workstation', 'n1', 'n2', 'n3']);
   const chapter = await context.newPage();
@@ -135,6 +144,7 @@ test('a transcript replays with its timing', async ({ page, runner }) => {
 
 test('the grid is one tab stop and moves by the arrow keys', async ({ page, runner }) => {
   await page.goto(runner.at('/progress/'));
+  await page.getByText('Every step on every machine').click();
   const first = page.locator('.kfs-grid td a').first();
   await first.focus();
   await page.keyboard.press('ArrowDown');
@@ -192,12 +202,17 @@ test('machines that the plan doesn’t have may join for an hour, until somebody
   const form = page.getByRole('region', { name: 'New machines' });
   await form.getByLabel('How many machines?').fill('3');
   await form.getByRole('button', { name: 'Let them join for an hour' }).click();
+  await expect(form).toContainText(
+    'No machine can join yet, because “kfs install serve --boot” isn’t running',
+  );
+  const service = await markServing(join(runner.state, 'os', 'install'));
   await expect(form).toContainText('3 machines may still join until');
+  service?.release();
   const welcome = join(runner.state, 'os', 'install', 'welcome.json');
   expect(JSON.parse(readFileSync(welcome, 'utf8')).left).toBe(3);
   await page.reload();
   await form.getByRole('button', { name: 'No more' }).click();
-  await expect(form).not.toContainText('may still join');
+  await expect(form).not.toContainText('join until');
   expect(JSON.parse(readFileSync(welcome, 'utf8')).left).toBe(0);
 });
 

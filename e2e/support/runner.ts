@@ -60,9 +60,9 @@ export class BookRunner {
     }
   }
 
-  /** Starts the program (again); the address is another each time. */
-  async up(): Promise<void> {
-    const args = ['start', '--json', '--no-open', '--port', '0', '--book', this.book, '--state', this.state];
+  /** Starts the program (again), by default on another port each time. */
+  async up(port = '0'): Promise<void> {
+    const args = ['start', '--json', '--no-open', '--port', port, '--book', this.book, '--state', this.state];
     const child = spawn(NODE, [KFS, ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
     this.#process = child;
     const gone = once(child, 'close').then(([code]) =>

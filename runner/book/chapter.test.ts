@@ -33,6 +33,7 @@ true
     slug: 'one/etcd',
     title: 'etcd',
     description: 'The memory.',
+    allowMs: 60_000,
     file: 'content/docs/one/02-etcd.mdx',
     steps: ['etcd-start', 'plain'],
   });

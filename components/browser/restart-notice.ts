@@ -23,7 +23,11 @@ export function watchRestart(token: string): void {
       { type: 'button', class: 'kfs-button primary', onclick: () => location.reload() },
       'Reload',
     );
-    const region = { class: 'kfs-site-notice', role: 'region', 'aria-label': 'The runner has restarted' };
+    const region = {
+      class: 'kfs-site-notice restarted',
+      role: 'region',
+      'aria-label': 'The runner has restarted',
+    };
     bar = h('div', region, words, isRenewed && reload);
     document.body.append(bar);
   };

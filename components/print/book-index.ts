@@ -29,7 +29,9 @@ export function fillIndex(): void {
 
 const placeOf = (id: string, kind?: string) => h('a', { href: `#${id}`, 'data-of': id, class: kind }, '000');
 
-const entry = (name: Node | string, places: HTMLElement[]) => h('li', {}, name, ...places);
+/** The spaces let the line break. If anything is wider than the sheet, Chromium shrinks the whole book to fit. */
+const entry = (name: Node | string, places: HTMLElement[]) =>
+  h('li', {}, name, h('span', {}, ...places.flatMap(place => [' ', place])));
 
 const group = (title: string, entries: HTMLElement[], note?: string): HTMLElement[] =>
   entries.length === 0
@@ -39,9 +41,9 @@ const group = (title: string, entries: HTMLElement[], note?: string): HTMLElemen
 /** Each sheet once in an entry, in rising order. The index is last, so its length moves nothing else. */
 export function numberIndex(sheets: Record<string, number>): void {
   const sheetOf = ({ dataset }: HTMLElement) => sheets[dataset.of ?? ''] ?? 0;
-  for (const item of document.querySelectorAll('.print-index li')) {
+  for (const item of document.querySelectorAll('.print-index li > span')) {
     const places = [...item.querySelectorAll('a')];
-    for (const place of places) place.remove();
+    item.replaceChildren();
     const once = new Map(places.map(place => [sheetOf(place), place]));
     once.delete(0);
     for (const [sheet, place] of [...once].sort(([a], [b]) => a - b)) {

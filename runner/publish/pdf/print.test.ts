@@ -61,7 +61,7 @@ title: The second chapter
 ${'A paragraph that fills the sheet.\n\n'.repeat(60)}
 ## The place
 
-Arrived. A <Term>quorum</Term> is a <Term>quorum</Term>.
+Arrived. ${'A <Term>quorum</Term>. '.repeat(60)}
 `,
 };
 

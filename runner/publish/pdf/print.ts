@@ -8,12 +8,15 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
+import { KfsError } from '../../../base/errors.ts';
 import { replaceFile } from '../../../base/replace-file.ts';
 import { serveSite } from '../../server/static.ts';
 import { buildSite } from '../build-site.ts';
 import { ensurePrinter, openChromium } from './chromium.ts';
 import { countPages, sheetsOf } from './pdfinfo.ts';
 import { targetFile } from './target.ts';
+
+const ATTEMPTS = 3;
 
 export interface PrintOptions {
   book: string;
@@ -44,17 +47,30 @@ export async function printBook(options: PrintOptions): Promise<{ out: string; p
     say('laying out the book');
     const page = await openBook(browser, server, paper);
     await writeFile(draft, await page.pdf({ preferCSSPageSize: true }));
-    await page.evaluate(`numberPlaces(${JSON.stringify(await sheetsOf(draft))})`);
-    say('printing it, with page numbers');
-    const links = { outline: true, tagged: true };
-    const pdf = await page.pdf({ preferCSSPageSize: true, printBackground: true, ...links });
-    await writeFile(draft, pdf);
+    const pdf = await printNumbered(page, draft, say);
     const pages = await countPages(draft);
     replaceFile(out, pdf);
     return { out, pages };
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
+}
+
+/** Numbers the places as `draft` has them, and prints. If that has moved any of them, it does so once more. */
+async function printNumbered(page: Page, draft: string, say: PrintOptions['say']): Promise<Buffer> {
+  const options = { preferCSSPageSize: true, printBackground: true, outline: true, tagged: true };
+  for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
+    const sheets = await sheetsOf(draft);
+    await page.evaluate(`numberPlaces(${JSON.stringify(sheets)})`);
+    say(attempt === 1 ? 'printing it, with page numbers' : 'printing it again, because pages have moved');
+    const pdf = await page.pdf(options);
+    await writeFile(draft, pdf);
+    const printed = Object.entries(await sheetsOf(draft));
+    if (printed.every(([id, sheet]) => (sheets[id] ?? sheet) === sheet)) return pdf;
+  }
+  throw new KfsError('book-invalid', 'the page numbers of the PDF change with each printing', {
+    next: 'Try the other size with --paper.',
+  });
 }
 
 async function serve(site: string): Promise<Server> {

@@ -15,7 +15,7 @@ declare module 'node-pty' {
     cols: number;
     rows: number;
     cwd: string;
-    env: Record<string, string | undefined>;
+    env?: Record<string, string | undefined>;
     /** null: data comes as bytes. */
     encoding: null;
   }

@@ -102,7 +102,7 @@ async function serve(where: InstallContext, flags: ServeFlags): Promise<void> {
   let serving: Lock | undefined;
   try {
     if (flags.boot) starting = await startMachines(where, flags, server.url, tell);
-    if (flags.boot) serving = await markServing(folderOf(configs));
+    if (flags.boot) serving = await markServing(where.folder);
     tell(`waiting for armed machines at ${server.url}`, { url: server.url });
     await Promise.race([asked, replaced, ...(starting ? [starting.ended] : [])]);
   } finally {

@@ -3,6 +3,7 @@
 import { parseDocument } from 'yaml';
 import type { Finding } from './finding.ts';
 import type { WrittenHooks } from './hooks.ts';
+import { type Repository, repositoryOf } from './repository.ts';
 import { slugOfFile } from './slug.ts';
 
 export interface OutlinePage {
@@ -28,6 +29,7 @@ export interface Outline {
   pages: string[];
   hooks?: WrittenHooks;
   retired?: Record<string, string>;
+  repository?: Repository;
   findings: Finding[];
 }
 
@@ -37,6 +39,7 @@ interface WrittenPage {
 }
 interface Written {
   title?: string;
+  repository?: unknown;
   hooks?: WrittenHooks['steps'];
   retired?: Record<string, string>;
   parts?: (WrittenPage & { numbered?: boolean; chapters?: (WrittenPage & { pages?: WrittenPage[] })[] })[];
@@ -61,14 +64,22 @@ export function outlineFromYaml(yaml: string, file: string, files: readonly stri
   });
   const listed = new Set(pagesOf({ parts }).map(page => page.file));
   const others = files.filter(path => !listed.has(path));
-  const line = yaml.split('\n').findIndex(text => text.startsWith('hooks:')) + 1;
+  const placeOf = (key: string) => {
+    const line = yaml.split('\n').findIndex(text => text.startsWith(`${key}:`)) + 1;
+    return { file, line, column: 1 };
+  };
+  const repository = written.repository ? repositoryOf(written.repository) : undefined;
   return {
     title: written.title ?? '',
-    ...(written.hooks && { hooks: { steps: written.hooks, place: { file, line, column: 1 } } }),
     ...(written.retired && { retired: written.retired }),
+    ...(written.hooks && { hooks: { steps: written.hooks, place: placeOf('hooks') } }),
+    ...(repository && { repository }),
     parts,
     pages: others.filter(path => !path.includes('/')),
-    findings: others.filter(path => path.includes('/')).map(path => unlisted(path, file)),
+    findings: [
+      ...others.filter(path => path.includes('/')).map(path => unlisted(path, file)),
+      ...(written.repository && !repository ? [badRepository(placeOf('repository'))] : []),
+    ],
   };
 }
 
@@ -99,6 +110,14 @@ const unlisted = (path: string, outline: string): Finding => ({
   what: "the page isn't in the outline",
   why: "readers wouldn't find it",
   mend: `add it to ${outline}`,
+});
+
+const badRepository = (place: Finding['place']): Finding => ({
+  place,
+  rule: 'outline',
+  what: "`repository` isn't the public address of a repository",
+  why: 'the book makes its clone command and its edit links from it',
+  mend: 'write https://HOST/OWNER/NAME, and add #BRANCH unless the branch is main',
 });
 
 const empty = (findings: Finding[]): Outline => ({ title: '', parts: [], pages: [], findings });

@@ -103,7 +103,9 @@ async function wholeBook(state: string, record: string, context: SuiteContext): 
       proven,
       await runBook(state, [...from, '--twice'], signal),
       oneTest(await holds('pods mount a NAS', signal, () => podsMountNas(state, signal))),
-      oneTest(await holds('no packet for the cluster has left it', signal, () => strayPackets(state, signal))),
+      oneTest(
+        await holds('no packet for the cluster has left it', signal, () => strayPackets(state, signal)),
+      ),
     );
     if (!watch) return again;
     const controls = await countControls(state);

@@ -52,5 +52,10 @@ for (const [added, before, now] of [
 
 test('of several ways, the reader takes one', () => {
   const chosen = pastesOf(manifest.steps, ONE).flatMap(({ step }) => (step.either ? [step.id] : []));
-  assert.deepEqual(chosen, ['software-build', 'trust-copies-rehearsed', 'proof-promises']);
+  assert.deepEqual(chosen, [
+    'software-build',
+    'trust-copies-rehearsed',
+    'proof-promises',
+    'proof-examples-keep',
+  ]);
 });

@@ -66,7 +66,9 @@ async function install(lab: Lab, machine: string, stick: string): Promise<void> 
 /** A machine that is off, such as one that waits for its installation, stays as it is. */
 async function affectedBy(action: HandsAction, machine: string, lab: Lab): Promise<string[]> {
   if (action !== 'switch' && action !== 'blackout' && action !== 'cut-others') return [machine];
-  const running = (await lab.status()).machines.filter(({ power }) => power === 'on').map(({ name }) => name);
+  const status = await lab.status();
+  if (!status.up) return [machine];
+  const running = status.machines.filter(({ power }) => power === 'on').map(({ name }) => name);
   return action === 'cut-others' ? running.filter(name => name !== machine) : running;
 }
 

@@ -100,13 +100,10 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
     "the DNS servers for other devices, separated by commas: the API's address, then those of the plan",
     plan => [plan.api.address, ...plan.network.dns].join(','),
   ),
-  holding(
-    'machines',
-    cluster(
-      'KFS_RESERVATIONS',
-      'other devices with a fixed address, a list: MAC address, address, and name, separated by commas',
-      plan => (plan.network.reservations ?? []).map(one => `${one.mac},${one.address},${one.name}`).join(' '),
-    ),
+  cluster(
+    'KFS_RESERVATIONS',
+    'other devices with a fixed address, a list: MAC address, address, and name, separated by commas',
+    plan => (plan.network.reservations ?? []).map(one => `${one.mac},${one.address},${one.name}`).join(' '),
   ),
   cluster('KFS_POD_RANGE', 'addresses for pods', plan => plan.pods),
   cluster('KFS_SERVICE_RANGE', 'addresses for Services', plan => plan.services),

@@ -1,4 +1,4 @@
-/** A reader who has come to the end of the book. */
+/** A reader who has come to the end of the book, and has kept its examples. */
 import type { JournalEvent } from '../../events.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { statePaths } from '../../state.ts';
@@ -13,6 +13,7 @@ export function everythingDone(
 ): { seq: number; event: JournalEvent }[] {
   const inputs = inputsOf(plan, statePaths('/nowhere'));
   const events = book.cells().flatMap(({ step: id, subject }, at): JournalEvent[] => {
+    if (id === book.manifest.hooks.examples) return [];
     const step = book.step(id)!;
     const identity = subject === 'workstation' ? subject : (seen[subject] ?? `plan:${subject}`);
     const run = `run-${at}`;

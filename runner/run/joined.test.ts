@@ -28,6 +28,7 @@ const MUST_KNOW = [
   'ceph-read-lease n1',
   'control-kubectl workstation',
   'node-token workstation',
+  'node-planned workstation',
   'node-approver n1',
   'node-dns workstation',
 ];

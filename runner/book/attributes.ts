@@ -45,6 +45,7 @@ export const FORMS: Record<string, { form: Form; kinds: readonly StepKind[] }> =
   drill: { form: 'flag', kinds: KINDS },
   lesson: { form: 'flag', kinds: ['event', 'show'] },
   example: { form: 'flag', kinds: KINDS },
+  migrates: { form: 'flag', kinds: ['event'] },
   allmachines: { form: 'flag', kinds: ['gate'] },
   byhand: { form: 'flag', kinds: ['step'] },
 };

@@ -72,6 +72,8 @@ export interface Step {
   lesson?: boolean;
   /** Creates or uses one of the book's examples, so it's skipped once the reader has removed them. */
   example?: boolean;
+  /** Undoes what an earlier edition did. A machine that joins doesn't need it, and a run of stale steps includes it. */
+  migrates?: boolean;
   /** A gate that passes only when every machine of the plan is there. */
   allMachines?: boolean;
   /** Prepares what a person does next (a step with `hands`); nothing else stands on it. */

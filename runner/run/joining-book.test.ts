@@ -73,14 +73,14 @@ const ENDS = new Map(
   await Promise.all([one, three, four].map(async plan => [plan, await chapterEnds(plan)] as const)),
 );
 
-/** Without drills, lessons, and the stick. */
+/** Without drills, lessons, migrations, and the stick. */
 const proven = ({ core }: Simulation): string[] =>
   core
     .cells()
     .all()
     .flatMap(cell => {
-      const { drill, lesson, byHand } = core.step(cell.step);
-      return cell.status !== 'done' || drill || lesson || byHand ? [] : [keyOf(cell)];
+      const { drill, lesson, migrates, byHand } = core.step(cell.step);
+      return cell.status !== 'done' || drill || lesson || migrates || byHand ? [] : [keyOf(cell)];
     });
 
 for (const { name, from, to, joining, off } of CHANGES)
@@ -151,4 +151,21 @@ test('on real machines, the whole book runs without a drill', async () => {
     steps.filter(({ drill, reboots, installs }) => drill || (reboots && !installs)),
     [],
   );
+});
+
+test('a run of the stale steps undoes the short waits of an earlier edition, in their order', async () => {
+  const steps = manifest.steps
+    .filter(({ migrates }) => !migrates)
+    .map(step => (step.id === 'scale-spread' ? { ...step, digest: 'earlier' } : step));
+  const earlier = new Simulation({ ...manifest, steps }, three);
+  await earlier.run({ what: [] });
+  const cluster = earlier.under(three, manifest);
+  await cluster.run({ what: [], stale: true });
+  assert.deepEqual(cluster.refusals, []);
+  assert.deepEqual([...new Set(cluster.ran.map(cell => cell.split(' ')[0]))].slice(0, 4), [
+    'scale-defaults-control',
+    'scale-defaults-machines',
+    'scale-defaults-cluster',
+    'scale-spread',
+  ]);
 });

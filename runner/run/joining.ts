@@ -38,7 +38,8 @@ export function joining(
     return changed.length > 0 && changed.every(followsMachines);
   };
 
-  const isOptional: Rule = step => Boolean(step.drill || step.lesson || step.byHand || cells.skipped(step));
+  const isOptional: Rule = step =>
+    Boolean(step.drill || step.lesson || step.migrates || step.byHand || cells.skipped(step));
   const waitsForAbsent: Rule = (step, { subject }) =>
     absent.includes(subject) || (step.allMachines === true && absent.length > 0);
   // A new machine's installation is only checked. Any other work by hand needs somebody who is there.

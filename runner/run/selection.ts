@@ -79,7 +79,16 @@ function staleAndNew(book: Book, cells: Cells): Set<string> {
       .unproven(book.step(step)!, subject)
       .filter(need => [subject, 'workstation'].includes(need.subject) && cells.cell(need)?.status === 'todo'),
   );
-  return new Set([...stale, ...added].map(keyOf));
+  const { steps } = book.manifest;
+  const isAboveStale = (step: Step) =>
+    stale.some(cell => {
+      const other = book.step(cell.step)!;
+      return other.chapter === step.chapter && steps.indexOf(other) > steps.indexOf(step);
+    });
+  const migrations = cells.all().filter(({ step, status }) => {
+    return status === 'todo' && book.step(step)!.migrates && isAboveStale(book.step(step)!);
+  });
+  return new Set([...stale, ...added, ...migrations].map(keyOf));
 }
 
 /**

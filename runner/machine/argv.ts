@@ -62,6 +62,13 @@ function loginWith(env: Record<string, string>): string {
   return `exec env ${settings.join(' ')} "$SHELL" -l`;
 }
 
+/** A TCP connection to the machine's own loopback address, on stdin and stdout. It isn't one of sshd's ten sessions. */
+export const tunnelArgv = (target: SshTarget, socket: string, port: number): string[] => [
+  ...common(target),
+  ...option('ControlMaster', 'no'),
+  ...['-S', socket, '-W', `127.0.0.1:${port}`, '--', target.name],
+];
+
 /** Directory of the supervisor's files; by digest, so that several versions of the runner get along. */
 export const supervisorDirectory = (digest: string): string => `supervisor-${digest.slice(0, 16)}`;
 

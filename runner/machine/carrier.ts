@@ -1,4 +1,5 @@
 /** The way to a host. Two exist: a child process here (`local.ts`), and ssh (`connection.ts`). */
+import type { Duplex } from 'node:stream';
 import type { Channel } from './channel.ts';
 import type { Shell, Size } from './machine.ts';
 
@@ -10,6 +11,7 @@ export interface Carrier {
   /** Why a channel ended before it should have. */
   broken(channel: Channel): Error;
   shell(size: Size, env?: Record<string, string>): Promise<Shell>;
+  tunnel(port: number): Promise<Duplex>;
   close(): Promise<void>;
 }
 

@@ -3,8 +3,9 @@
  * when it breaks, the next request makes a new one. Jobs on the machine do not notice.
  */
 import { spawn } from 'node:child_process';
+import { Duplex, PassThrough } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
-import { bootstrapCommand, channelArgv, masterArgv, serveCommand, shellArgv } from './argv.ts';
+import { bootstrapCommand, channelArgv, masterArgv, serveCommand, shellArgv, tunnelArgv } from './argv.ts';
 import type { Carrier } from './carrier.ts';
 import { READY } from './carrier.ts';
 import { Channel } from './channel.ts';
@@ -65,6 +66,21 @@ export class SshCarrier implements Carrier {
   async shell(size: Size, env?: Record<string, string>): Promise<Shell> {
     const { socket } = await this.#connected();
     return ptyShell(this.#program, shellArgv(this.#target, socket, env), size, '/');
+  }
+
+  async tunnel(port: number): Promise<Duplex> {
+    const { socket } = await this.#connected();
+    const argv = tunnelArgv(this.#target, socket, port);
+    const ssh = spawn(this.#program, argv, { detached: true, stdio: ['pipe', 'pipe', 'ignore'] });
+    // Node destroys a child's stdin at its exit, which would take the unread output along.
+    const input = new PassThrough();
+    input.pipe(ssh.stdin.on('error', () => {}));
+    const stream = Duplex.from({ readable: ssh.stdout.pipe(new PassThrough()), writable: input });
+    ssh.on('error', error => stream.destroy(error));
+    return stream.on('close', () => {
+      ssh.stdout.destroy();
+      ssh.kill();
+    });
   }
 
   async close(): Promise<void> {

@@ -1,4 +1,5 @@
 /** The `Machine` over any way to a host: each request is a channel to the supervisor there. */
+import type { Duplex } from 'node:stream';
 import { capture } from './capture.ts';
 import type { Carrier } from './carrier.ts';
 import type { Channel } from './channel.ts';
@@ -15,9 +16,11 @@ import type {
   Lock,
   Machine,
   Moment,
+  Monitor,
   Shell,
   Size,
 } from './machine.ts';
+import { monitor } from './monitor.ts';
 import { ask, checkId, expectWord } from './request.ts';
 import { startJob } from './start.ts';
 import { escapeInput } from './text.ts';
@@ -108,8 +111,16 @@ export class HostMachine implements Machine {
     return capture(this.#carrier, script, env, timeoutMs, signal);
   }
 
+  monitor(wanted: Monitor, signal: AbortSignal): Promise<never> {
+    return monitor(this.#carrier, wanted, signal);
+  }
+
   shell(size: Size, env?: Record<string, string>): Promise<Shell> {
     return this.#carrier.shell(size, env);
+  }
+
+  tunnel(port: number): Promise<Duplex> {
+    return this.#carrier.tunnel(port);
   }
 
   async close(): Promise<void> {

@@ -1,8 +1,10 @@
 /** The workstation: the same supervisor, without a connection. */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { createConnection } from 'node:net';
 import { userInfo } from 'node:os';
 import { join, resolve } from 'node:path';
+import type { Duplex } from 'node:stream';
 import { localServeArgv, supervisorDirectory } from './argv.ts';
 import type { Carrier } from './carrier.ts';
 import { Channel } from './channel.ts';
@@ -51,6 +53,10 @@ class LocalCarrier implements Carrier {
     const program = process.env.SHELL ?? userInfo().shell ?? '/bin/bash';
     // Not a login shell, because Debian's /etc/profile would replace PATH. The runner has the login's environment.
     return ptyShell(program, [], size, this.#workdir, env);
+  }
+
+  async tunnel(port: number): Promise<Duplex> {
+    return createConnection(port, '127.0.0.1');
   }
 
   async close(): Promise<void> {

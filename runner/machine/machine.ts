@@ -2,6 +2,7 @@
  * What the run engine knows of a host: text in, bytes and status out. Nothing here knows of a book.
  * Implementations: `local` (the workstation) and `ssh`; both drive the same supervisor.
  */
+import type { Duplex } from 'node:stream';
 
 /** A script to run under the supervisor. */
 export interface Job {
@@ -75,6 +76,16 @@ export interface Captured {
   timedOut: boolean;
 }
 
+export interface Monitor {
+  /** Read-only, for bash without options. Its output is cut at 2000 characters. */
+  script: string;
+  env: Record<string, string>;
+  /** The least time between the end of one run and the start of the next. */
+  pauseMs: number;
+  /** Called about once a second while the host answers, with the output if a run has ended. */
+  heard(output?: string): void;
+}
+
 export interface Lock {
   /** Ends the lock; safe to call twice. */
   release(): Promise<void>;
@@ -118,8 +129,12 @@ export interface Machine {
     timeoutMs: number,
     signal?: AbortSignal,
   ): Promise<Captured>;
+  /** Goes on until the signal, or until the link is lost. Far cheaper for the host than repeated captures. */
+  monitor(monitor: Monitor, signal: AbortSignal): Promise<never>;
   /** An interactive shell for the reader's terminal. `env` adds variables, and must contain no secrets. */
   shell(size: Size, env?: Record<string, string>): Promise<Shell>;
+  /** A TCP connection to a port on the host's loopback address. If nothing listens there, the stream fails or ends. */
+  tunnel(port: number): Promise<Duplex>;
   /** Ends connections; running jobs go on. */
   close(): Promise<void>;
 }

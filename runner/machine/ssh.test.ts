@@ -1,11 +1,16 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
+import { text as textOf } from 'node:stream/consumers';
 import { after, afterEach, before, describe, it } from 'node:test';
+import { execa } from 'execa';
 import type { Machine } from './machine.ts';
 import { sshMachine } from './ssh.ts';
 import { job, Recorder, runJob } from './testing/hosts.ts';
-import { cannotRunSshd, TestSshd } from './testing/sshd.ts';
+import { cannotRunSshd, eventually, TestSshd } from './testing/sshd.ts';
 
 describe('the way to a machine', { skip: cannotRunSshd(), timeout: 900_000 }, () => {
   let sshd: TestSshd;
@@ -27,6 +32,37 @@ describe('the way to a machine', { skip: cannotRunSshd(), timeout: 900_000 }, ()
     const facts = await Promise.all([machine.facts(), machine.facts(), machine.facts()]);
     assert.equal(new Set(facts.map(each => each.bootId)).size, 1);
     assert.match(facts[0]?.bootId ?? '', /^[0-9a-f-]{36}$/);
+  });
+
+  it('gives signs of life while a monitored script hangs, repeats the script, and notices a lost link', async () => {
+    const fifo = join(sshd.dir, 'release');
+    await execa('mkfifo', [fifo]);
+    const heard: (string | undefined)[] = [];
+    const script = 'echo "$KFS_WORD"; cat "$KFS_FIFO"';
+    const wanted = { script, env: { KFS_WORD: 'one', KFS_FIFO: fifo }, pauseMs: 0 };
+    const { signal } = new AbortController();
+    const ended = connect().monitor({ ...wanted, heard: output => heard.push(output) }, signal);
+    await eventually(() => heard.length >= 2);
+    assert.deepEqual(new Set(heard), new Set([undefined]));
+    for (const word of ['two', 'three']) {
+      await writeFile(fifo, word);
+      await eventually(() => heard.includes(`one\n${word}`));
+    }
+    rmSync(fifo);
+    sshd.cutLinks();
+    await assert.rejects(ended, { code: 'machine-unreachable' });
+  });
+
+  it('has a tunnel to a port of the machine, which ends where nothing listens', async () => {
+    const server = createServer(socket => socket.once('data', data => socket.end(`heard ${data}`)));
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const { port } = server.address() as AddressInfo;
+    const machine = connect();
+    const tunnel = await machine.tunnel(port);
+    tunnel.write('hello');
+    assert.equal(await textOf(tunnel), 'heard hello');
+    await once(server.close(), 'close');
+    assert.equal(await textOf(await machine.tunnel(port)).catch(() => ''), '');
   });
 
   it('does not mind what the login shell prints', async () => {

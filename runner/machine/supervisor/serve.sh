@@ -61,7 +61,7 @@ serve_lock() {
   fi
 }
 
-for part in start attach reap keep capture; do
+for part in start attach reap keep capture monitor; do
   # shellcheck source=/dev/null
   . "$here/$part.sh"
 done
@@ -75,7 +75,7 @@ say ready
 read -r -t 3600 verb words || exit 0
 # shellcheck disable=SC2086 # the words of a request are file-name safe
 case $verb in
-  facts | start | attach | talk | stop | jobs | forget | timing | capture) "serve_$verb" $words ;;
+  facts | start | attach | talk | stop | jobs | forget | timing | capture | monitor) "serve_$verb" $words ;;
   lock) serve_lock "$words" ;;
   *) say failed "unknown request $verb" ;;
 esac

@@ -12,6 +12,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { cut, descendants, signal } from './processes.ts';
 
 const SSHD = '/usr/sbin/sshd';
+const SYSTEM_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const NAME = 'testhost';
 
 /** Why a test against sshd cannot run here, or false: for node:test's `skip`. */
@@ -144,7 +145,8 @@ export class TestSshd {
       'StrictModes no',
       'UsePAM no',
       // Where the supervisor keeps its things in a test: not in the home of whoever runs it.
-      `SetEnv HOME=${this.#at('home')}`,
+      // A test may put programs of the machine into `bin`.
+      `SetEnv HOME=${this.#at('home')} PATH=${this.#at('bin')}:${SYSTEM_PATH}`,
       'LogLevel VERBOSE',
       ...lines,
     ];

@@ -36,7 +36,13 @@ const MAY_IMPORT: Record<string, string[]> = {
   'runner/journal': ['runner/events.ts', 'runner/state.ts'],
   'runner/run': ENGINE,
   'runner/control': ENGINE,
-  'runner/protocol': ['runner/events.ts', 'runner/book', 'runner/pki/summary.ts'],
+  'runner/cluster/health/model.ts': [],
+  'runner/protocol': [
+    'runner/events.ts',
+    'runner/book',
+    'runner/pki/summary.ts',
+    'runner/cluster/health/model.ts',
+  ],
   'runner/install': ['runner/state.ts', 'runner/plan', 'software'],
   'runner/lab': [
     ...ENGINE,
@@ -55,6 +61,7 @@ const MAY_IMPORT: Record<string, string[]> = {
     'runner/install',
     'runner/control',
     'runner/lab',
+    'runner/cluster/health/model.ts',
     'software',
   ],
   'runner/server': [
@@ -65,6 +72,7 @@ const MAY_IMPORT: Record<string, string[]> = {
     'runner/install',
     'runner/control',
     'runner/cluster',
+    'runner/lab',
   ],
   'runner/publish': [...ENGINE, 'runner/server', 'components'],
   'components/browser': ['runner/protocol', 'runner/events.ts', 'runner/progress.ts'],

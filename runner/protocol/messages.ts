@@ -8,6 +8,7 @@
 
 import type { ErrorCode } from '../../base/errors.ts';
 import type { StepKind } from '../book/manifest.ts';
+import type { Health, LabSwitch } from '../cluster/health/model.ts';
 import type { Cell, JournalEvent, RunMode } from '../events.ts';
 import type { CertificateSummary } from '../pki/summary.ts';
 import type {
@@ -21,6 +22,7 @@ import type {
   ShellInfo,
 } from './views.ts';
 
+export type * from '../cluster/health/model.ts';
 export type { Cell, CellStatus, JournalEvent, Outcome, RunMode } from '../events.ts';
 export type * from './views.ts';
 export type { CertificateSummary, StepKind };
@@ -117,6 +119,9 @@ export type ClientMessage =
   /** How many machines may join that the plan doesn't have; with `count`, so many more during the next hour. */
   | { type: 'newcomers'; request: number; count?: number }
   | { type: 'stuck'; request: number; retry?: boolean }
+  /** The runner asks the machines only as long as a page keeps sending this. */
+  | { type: 'health'; request: number }
+  | { type: 'lab.switch'; request: number; machine: string; action: LabSwitch }
   /** Prepares the lab again after it failed. */
   | { type: 'lab.retry'; request: number };
 
@@ -143,6 +148,9 @@ export interface Replies {
   certificates: { certificates: CertificateSummary[]; folder: string };
   /** `until`: ISO 8601. `serving`: machines are welcome, and the service that starts them runs. */
   newcomers: { left: number; until: string; serving: boolean };
+  /** null while there is no plan. */
+  health: Health | null;
+  'lab.switch': null;
   'lab.retry': null;
 }
 export type Ask = Extract<ClientMessage, { request: number }>;

@@ -82,6 +82,8 @@ const client = z.discriminatedUnion('type', [
   asked('certificates', {}),
   asked('stuck', { retry: z.boolean().optional() }),
   asked('newcomers', { count: z.int().min(0).max(99).optional() }),
+  asked('health', {}),
+  asked('lab.switch', { machine: name, action: z.enum(['cut', 'on', 'thaw', 'unplug', 'plug']) }),
   asked('lab.retry', {}),
 ]);
 

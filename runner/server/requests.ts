@@ -8,6 +8,7 @@ import type { Selection } from '../run/runner.ts';
 import { subjectsOfStep } from '../run/subjects.ts';
 import type { StatePaths } from '../state.ts';
 import type { Certificates } from './certificates.ts';
+import type { HealthDesk } from './health-desk.ts';
 import type { Hub } from './hub.ts';
 import type { NewcomersDesk, StuckDesk } from './newcomers-desk.ts';
 import type { PlanDesk } from './plan-desk.ts';
@@ -25,6 +26,7 @@ export interface Services {
   certificates: Certificates;
   newcomers: NewcomersDesk;
   stuck: StuckDesk;
+  health: HealthDesk;
 }
 
 /** The page that asks, as far as an answer needs it. */
@@ -129,6 +131,8 @@ const ANSWERS: Answers = {
   certificates: ({ certificates }) => certificates(),
   newcomers: ({ hub, newcomers }, _client, { count }) => newcomers(hub.runner.plan(), count),
   stuck: ({ hub, stuck }, _client, { retry }) => stuck(hub.runner.plan(), retry),
+  health: ({ health }) => health.look(),
+  'lab.switch': ({ health }, _client, { machine, action }) => health.press(machine, action),
 
   'lab.retry': ({ hub }) => {
     hub.lab.again();

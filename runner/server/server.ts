@@ -8,6 +8,7 @@ import type { StatePaths } from '../state.ts';
 import { certificatesOf } from './certificates.ts';
 import { serveRequest } from './door.ts';
 import type { Door } from './guard.ts';
+import { HealthDesk } from './health-desk.ts';
 import { Hub } from './hub.ts';
 import { newcomersDesk, stuckDesk } from './newcomers-desk.ts';
 import { PlanDesk } from './plan-desk.ts';
@@ -52,6 +53,7 @@ export async function startServer({ runner, paths, site, port }: ServerOptions):
     certificates: certificatesOf(paths.pki),
     newcomers: newcomersDesk(paths),
     stuck: stuckDesk(paths),
+    health: new HealthDesk(runner, paths),
   };
   const sockets = openSocketDoor(door, { hub, paths, plan, runs, ...desks });
   http.on('upgrade', sockets.upgrade);
@@ -66,6 +68,7 @@ export async function startServer({ runner, paths, site, port }: ServerOptions):
   const close = async () => {
     hub.close();
     await sockets.close();
+    desks.health.close();
     const closed = new Promise(done => http.close(done));
     http.closeAllConnections();
     await closed;

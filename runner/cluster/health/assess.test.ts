@@ -1,0 +1,153 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { KfsError } from '../../../base/errors.ts';
+import { assess } from './assess.ts';
+import type { Health, PartId } from './model.ts';
+import { parsePulse } from './pulse.ts';
+import type { Seen } from './seen.ts';
+import { fresh, NOW, wellCluster } from './testing/seen.ts';
+
+const part = ({ parts }: Health, id: PartId) => parts.find(part => part.id === id)!;
+const silence = (seen: Seen, name: string) =>
+  Object.assign(seen.machines.get(name)!.pulse, { at: NOW - 8500 });
+const fail = (seen: Seen, name: string, test: string, text = 'broken') =>
+  seen.machines.get(name)!.status.value!.push({ name: test, ok: false, text });
+
+for (const count of [1, 3, 50]) {
+  test(`a complete cluster of ${count} is well in every part`, () => {
+    const health = assess(wellCluster(count));
+    assert.equal(health.verdict, 'well');
+    assert.deepEqual([...health.faults, ...health.warnings], []);
+    assert.deepEqual(new Set(health.parts.map(({ state }) => state)), new Set(['ok']));
+    assert.equal(part(health, 'address').lines[0], 'n1 has the address 10.77.0.10.');
+    assert.equal(part(health, 'etcd').lines[1], 'n1 is the leader.');
+  });
+}
+
+test('a machine without an answer for eight seconds is a fault, and no longer has the address or leads', () => {
+  const seen = wellCluster();
+  silence(seen, 'n1');
+  const health = assess(seen);
+  assert.equal(health.headline, 'n1 doesn’t answer.');
+  assert.equal(health.machines[0]!.heardAt, NOW - 8500);
+  assert.equal(health.machines[0]!.hasApiAddress, undefined);
+  assert.deepEqual(part(health, 'etcd').lines, [
+    'No leader is known.',
+    '2 of 3 members answer, and a write needs 2.',
+  ]);
+  assert.deepEqual(health.warnings, []);
+});
+
+test('a lab machine without its cable is silent at once, and stays so until it answers again', () => {
+  const seen = wellCluster();
+  seen.lab.set('n2', { power: 'on', cable: 'out' });
+  assert.equal(assess(seen).faults[0]!.next, 'Plug it in: `kfs lab cable n2 in`.');
+  seen.lab.set('n2', { power: 'on', cable: 'in' });
+  seen.machines.get('n2')!.goneAt = NOW - 500;
+  assert.equal(assess(seen).machines[1]!.state, 'silent');
+});
+
+test('a changed host key is reported as that, with its own advice', () => {
+  const seen = wellCluster();
+  seen.machines.get('n3')!.pulse.problem = new KfsError('host-key-changed', 'the key differs', {
+    next: 'Stop.',
+  });
+  assert.partialDeepStrictEqual(assess(seen).faults, [{ text: 'the key differs', next: 'Stop.' }]);
+});
+
+test('a test that fails is a fault with a cure, whether the program knows the test or not', () => {
+  const seen = wellCluster();
+  fail(seen, 'n1', 'etcd');
+  fail(seen, 'n2', 'fans');
+  fail(seen, 'n3', '$(reboot)');
+  const { headline, faults } = assess(seen);
+  assert.equal(headline, '3 tests fail.');
+  assert.deepEqual(
+    faults.map(({ next }) => next),
+    [
+      'On n1, run `sudo journalctl -e -u etcd`.',
+      'On n2, run `sudo sh -eux /etc/kfs/status.d/fans.sh`.',
+      'On n3, run `sudo kfs-status`.',
+    ],
+  );
+});
+
+test('what kfs-status said before a machine came back counts neither for it nor against it', () => {
+  const seen = wellCluster();
+  fail(seen, 'n2', 'etcd');
+  seen.machines.get('n2')!.backAt = NOW - 1500;
+  assert.partialDeepStrictEqual(assess(seen), { verdict: 'asking', headline: 'Asking n2…' });
+});
+
+test('details warn, and only kfs-status decides', () => {
+  const seen = wellCluster();
+  Object.assign(seen.kubernetes.value!.nodes[1]!, { ready: false, status: 'NotReady' });
+  seen.machines.get('n3')!.pulse.value!.addresses.push('10.77.0.10');
+  seen.workstation.certificates[0]!.due = true;
+  seen.workstation.keysBackup!.complete = false;
+  const health = assess(seen);
+  assert.equal(health.verdict, 'well');
+  assert.deepEqual(
+    health.warnings.map(({ text }) => text),
+    [
+      'n1 and n3 have the address 10.77.0.10',
+      'The node n2 is NotReady',
+      '1 certificate is due for renewal',
+      'The backup lacks your newest keys or certificates',
+    ],
+  );
+});
+
+test('with the API down, its last answer stays with its age, and the other parts go on', () => {
+  const seen = wellCluster();
+  Object.assign(seen.kubernetes, { at: NOW - 9000, problem: new Error('refused') });
+  const health = assess(seen);
+  assert.partialDeepStrictEqual(part(health, 'kubernetes'), { state: 'attention', asOf: NOW - 9000 });
+  assert.deepEqual(part(health, 'kubernetes').lines.slice(0, 2), [
+    'No API server answers.',
+    '3 of 3 nodes ready.',
+  ]);
+  assert.equal(part(health, 'ceph').state, 'ok');
+});
+
+test('a part appears with its step or with its first sign of life, and is no trouble before', () => {
+  const seen = { ...wellCluster(1), ceph: { problem: new Error('not running') }, kubernetes: {} };
+  seen.machines.set('n1', { since: 0, pulse: fresh(parsePulse('')), status: fresh(null) });
+  const later = () => assess(seen).parts.flatMap(({ id, state }) => (state === 'later' ? [id] : []));
+  assert.deepEqual(later(), ['etcd', 'address', 'ceph', 'kubernetes']);
+  assert.partialDeepStrictEqual(assess(seen), { verdict: 'well', headline: 'n1 answers.' });
+  assert.deepEqual(assess(seen).warnings, []);
+  seen.machines.get('n1')!.pulse = fresh(parsePulse('etcd_enabled\n'));
+  seen.workstation.built.add('ceph-monitor');
+  assert.deepEqual(later(), ['address', 'kubernetes']);
+  assert.deepEqual(part(assess(seen), 'ceph').lines, ['No monitor answers.']);
+});
+
+test('a machine that is only planned, or still joins, is no fault', () => {
+  const seen = wellCluster(5);
+  seen.machines.delete('n5');
+  seen.workstation.installed.delete('n5');
+  seen.kubernetes.value!.nodes.pop();
+  seen.workstation.joining.push('n4');
+  fail(seen, 'n4', 'node');
+  const health = assess(seen);
+  assert.equal(health.verdict, 'well');
+  assert.deepEqual(part(health, 'machines').lines.slice(1), ['Joining: n4.', 'Not installed yet: n5.']);
+});
+
+test('without a journal, a dead machine is still missed if the cluster knows it', () => {
+  const seen = wellCluster();
+  seen.workstation.installed.clear();
+  seen.machines.set('n3', { since: 0, pulse: { problem: new Error('no route') }, status: {} });
+  assert.equal(assess(seen).headline, 'n3 doesn’t answer.');
+});
+
+test('the last backups are the newest snapshot of any machine, and the backup of the keys', () => {
+  const seen = wellCluster();
+  const row = seen.machines.get('n2')!.status.value!.find(({ name }) => name === 'snapshots')!;
+  row.text = 'newest: etcd-20270101T090000Z.db';
+  assert.deepEqual(part(assess(seen), 'backups').lines, [
+    'Last snapshot of etcd: 3 hours ago.',
+    'Last backup of the keys: 60 minutes ago.',
+  ]);
+});

@@ -1,0 +1,48 @@
+/** What makes a cluster unwell: a machine that doesn't answer, or a test of `kfs-status` that fails. */
+import { KfsError } from '../../../base/errors.ts';
+import { cureOfTest, PAGES } from './cures.ts';
+import type { Finding, MachineHealth } from './model.ts';
+import { hasCurrentStatus, isUnplugged, type Seen } from './seen.ts';
+import { ITSELF } from './status.ts';
+import { plain } from './words.ts';
+
+/** A machine that is still joining reboots and lacks services, and neither is a fault. */
+export function faultsOf(seen: Seen, machine: MachineHealth): Finding[] {
+  const { name, state, joining, status } = machine;
+  if (joining) return [];
+  if (state === 'silent') return [{ machine: name, ...silence(seen, machine) }];
+  const readings = seen.machines.get(name);
+  if (state !== 'answers' || !readings || !hasCurrentStatus(readings)) return [];
+  const { problem } = readings.status;
+  const failed = problem
+    ? [{ name: ITSELF, text: plain(problem.message) }]
+    : (status?.rows.filter(({ ok }) => !ok) ?? []);
+  return failed.map(row => ({
+    machine: name,
+    text: `${name}: the test ${row.name} fails${row.text && `: ${row.text}`}`,
+    ...cureOfTest(row.name, name),
+  }));
+}
+
+function silence({ machines, plan }: Seen, { name, lab }: MachineHealth): Omit<Finding, 'machine'> {
+  const found = (text: string, next: string, cure = isUnplugged(lab) ? PAGES.drills : PAGES.machine) => ({
+    text,
+    next,
+    cure,
+  });
+  if (lab?.power === 'off') return found(`${name} is off`, `Switch it on: \`kfs lab power ${name} on\`.`);
+  if (lab?.power === 'frozen') return found(`${name} is frozen`, `Thaw it: \`kfs lab power ${name} thaw\`.`);
+  if (lab?.cable === 'out')
+    return found(`${name}’s cable is out`, `Plug it in: \`kfs lab cable ${name} in\`.`);
+  const problem = machines.get(name)?.pulse.problem;
+  if (problem instanceof KfsError && problem.code !== 'machine-unreachable')
+    return found(plain(problem.message), problem.next ?? `Log in to ${name} yourself.`);
+  const text = `${name} doesn’t answer`;
+  if (lab) return found(text, `If it’s starting, wait. Otherwise, see \`kfs lab console ${name}\`.`);
+  if (plan.machines.find(machine => machine.name === name)?.power === 'lab')
+    return found(text, 'Start the lab: `kfs lab up`.');
+  const next = 'Check its power, its cable, and its screen.';
+  return plan.machines.length > 1
+    ? found(text, `${next} If it’s broken, replace it.`, PAGES.replace)
+    : found(text, next);
+}

@@ -1,0 +1,66 @@
+/** Nodes and pods, as `kubectl get` would list them. */
+import { z } from 'zod';
+import type { Machine } from '../../machine/machine.ts';
+import type { StatePaths } from '../../state.ts';
+import { getTable } from './api.ts';
+import type { Pod } from './model.ts';
+import { plain, plainText } from './words.ts';
+
+export const API_LIMIT_MS = 8000;
+
+export interface Kubernetes {
+  nodes: { name: string; ready: boolean; status: string; versions: Record<string, string> }[];
+  /** Without those that have ended. `node` is absent while a pod waits for one. */
+  pods: (Pod & { node?: string })[];
+}
+
+const table = z.object({
+  columnDefinitions: z.array(z.object({ name: z.string() })),
+  rows: z
+    .array(
+      z.object({
+        cells: z.array(z.unknown()),
+        conditions: z.array(z.object({ type: z.string() })).optional(),
+        object: z.object({ metadata: z.object({ name: plainText, namespace: plainText.default('') }) }),
+      }),
+    )
+    .nullable(),
+});
+
+export async function askKubernetes(machine: Machine, paths: StatePaths, signal: AbortSignal) {
+  const list = (kind: string) => getTable(machine, paths, `/api/v1/${kind}`, signal);
+  return parseKubernetes(...(await Promise.all([list('nodes'), list('pods')])));
+}
+
+export function parseKubernetes(nodes: unknown, pods: unknown): Kubernetes {
+  return {
+    nodes: rowsOf(nodes).map(({ name, cell }) => {
+      const [runtime, version] = cell('Container-Runtime').split('://');
+      return {
+        name,
+        ready: cell('Status').split(',').includes('Ready'),
+        status: cell('Status'),
+        versions: { kubelet: cell('Version'), ...(runtime && version && { [runtime]: version }) },
+      };
+    }),
+    pods: rowsOf(pods)
+      .filter(({ hasEnded }) => !hasEnded)
+      .map(({ name, namespace, cell }) => ({
+        namespace,
+        name,
+        status: cell('Status'),
+        ready: cell('Status') === 'Running' && /^(\d+)\/\1$/.test(cell('Ready')),
+        ...(cell('Node') !== '<none>' && { node: cell('Node') }),
+      })),
+  };
+}
+
+function rowsOf(answer: unknown) {
+  const { columnDefinitions, rows } = table.parse(answer);
+  const columns = columnDefinitions.map(({ name }) => name);
+  return (rows ?? []).map(({ cells, conditions, object }) => ({
+    ...object.metadata,
+    hasEnded: conditions?.some(({ type }) => type === 'Completed') ?? false,
+    cell: (column: string) => plain(String(cells[columns.indexOf(column)] ?? '')),
+  }));
+}

@@ -1,0 +1,48 @@
+/** Each machine of the plan, from what it has said itself and what the others say about it. */
+import type { PlannedMachine } from '../../plan/plan.ts';
+import type { MachineHealth } from './model.ts';
+import { isUnplugged, reachOf, type Seen } from './seen.ts';
+
+export function machineHealth(seen: Seen, planned: PlannedMachine): MachineHealth {
+  const { name, address, roles } = planned;
+  const { pulse, status } = seen.machines.get(name) ?? {};
+  const state = stateOf(seen, name);
+  const lab = seen.lab.get(name);
+  const ceph = cephOf(seen, name);
+  const node = seen.kubernetes.value?.nodes.find(node => node.name === name);
+  const hasAddress = state === 'answers' && pulse?.value?.addresses.includes(seen.plan.api.address);
+  return {
+    ...{ name, address, roles, state },
+    ...(state === 'silent' && pulse?.at !== undefined && { heardAt: pulse.at }),
+    ...(seen.workstation.joining.includes(name) && { joining: true }),
+    ...(lab && { lab }),
+    versions: { ...pulse?.value?.versions, ...node?.versions },
+    ...(hasAddress && { hasApiAddress: true }),
+    ...(pulse?.value?.etcd && { etcd: pulse.value.etcd }),
+    ...(ceph && { ceph }),
+    ...(node && { node: { ready: node.ready, status: node.status, pods: podsOn(seen, name) } }),
+    ...(status?.value && { status: { at: status.at!, rows: status.value } }),
+  };
+}
+
+export function stateOf(seen: Seen, name: string): MachineHealth['state'] {
+  const machine = seen.machines.get(name);
+  const reach = machine && !isUnplugged(seen.lab.get(name)) ? reachOf(machine, seen.now) : 'silent';
+  return reach === 'silent' && !isInstalled(seen, name) ? 'planned' : reach;
+}
+
+/** A reader who pastes the steps has no journal, so the cluster's own word counts, too. */
+const isInstalled = ({ workstation, machines, kubernetes, ceph }: Seen, name: string): boolean =>
+  workstation.installed.has(name) ||
+  machines.get(name)?.pulse.at !== undefined ||
+  Boolean(kubernetes.value?.nodes.some(node => node.name === name) || ceph.value?.monitors.includes(name));
+
+function cephOf({ ceph: { value } }: Seen, name: string): MachineHealth['ceph'] {
+  if (!value) return undefined;
+  const disks = value.disks.filter(({ machine }) => machine === name).map(({ name, up }) => ({ name, up }));
+  if (!value.monitors.includes(name)) return disks.length > 0 ? { disks } : undefined;
+  return { monitor: value.quorum.includes(name) ? 'in quorum' : 'out of quorum', disks };
+}
+
+const podsOn = ({ kubernetes }: Seen, machine: string) =>
+  (kubernetes.value?.pods ?? []).filter(({ node }) => node === machine).map(({ node: _, ...pod }) => pod);

@@ -1,0 +1,58 @@
+/** The page Cluster's answers. All pages share one watch, which ends soon after the last of them has stopped asking. */
+import { Timeline } from '../cluster/health/timeline.ts';
+import { ClusterWatch } from '../cluster/health/watch.ts';
+import { pressSwitch } from '../lab/switches.ts';
+import type { LabSwitch, Replies } from '../protocol/messages.ts';
+import type { Runner } from '../run/runner.ts';
+import type { StatePaths } from '../state.ts';
+
+/** Long enough for a reload of the page. */
+const LINGER_MS = 10_000;
+
+export class HealthDesk {
+  readonly #runner: Pick<Runner, 'plan' | 'cells' | 'machine'>;
+  readonly #paths: StatePaths;
+  readonly #timeline = new Timeline();
+  #watch: Promise<ClusterWatch> | undefined;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(runner: Pick<Runner, 'plan' | 'cells' | 'machine'>, paths: StatePaths) {
+    this.#runner = runner;
+    this.#paths = paths;
+  }
+
+  async look(): Promise<Replies['health']> {
+    const runner = this.#runner;
+    const plan = runner.plan();
+    if (!plan) return null;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.close(), LINGER_MS);
+    const cluster = {
+      paths: this.#paths,
+      plan: () => runner.plan() ?? plan,
+      cells: () => runner.cells(),
+      machine: (name: string) => runner.machine(name),
+    };
+    this.#watch ??= ClusterWatch.start(cluster, this.#timeline);
+    try {
+      return (await this.#watch).now();
+    } catch (error) {
+      this.close();
+      throw error;
+    }
+  }
+
+  async press(machine: string, action: LabSwitch): Promise<null> {
+    await pressSwitch(this.#paths, this.#runner.plan(), machine, action);
+    return null;
+  }
+
+  close(): void {
+    clearTimeout(this.#timer);
+    this.#watch?.then(
+      watch => watch.stop(),
+      () => {},
+    );
+    this.#watch = undefined;
+  }
+}

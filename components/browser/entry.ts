@@ -96,6 +96,7 @@ function addFurniture(): void {
 /** The pages about this cluster; on a narrow screen the state of the connection too, which the header has no room for. */
 function runnerLinks(): HTMLElement {
   const links: [string, string][] = [
+    ['/cluster/', 'Cluster'],
     ['/progress/', 'Progress'],
     ['/plan/', 'Plan'],
     ['/certificates/', 'Certificates'],

@@ -1,0 +1,77 @@
+/** The drawing on the page Cluster, with clusters that loopback can't be: a lab, fifty machines, and the recording. */
+import type { Page } from '@playwright/test';
+import { assess } from '../runner/cluster/health/assess.ts';
+import type { Seen } from '../runner/cluster/health/seen.ts';
+import { wellCluster } from '../runner/cluster/health/testing/seen.ts';
+import type { BookRunner } from './support/runner.ts';
+import { expect, expectAccessible, test } from './support/test.ts';
+
+test.use({ of: 'cluster-drawing' });
+
+const PHONE = { width: 390, height: 844 };
+const box = (page: Page, name: string) => page.getByRole('group', { name, exact: true });
+
+/** Answers the page's questions about health from `seen`. Returns its other messages, which the runner gets. */
+async function open(page: Page, runner: BookRunner, seen: Seen): Promise<unknown[]> {
+  const sent: unknown[] = [];
+  for (const { name } of seen.plan.machines) seen.lab.set(name, { power: 'on', cable: 'in' });
+  await page.routeWebSocket(/./, socket => {
+    const server = socket.connectToServer();
+    socket.onMessage(text => {
+      const { request, ...message } = JSON.parse(String(text));
+      if (message.type === 'health')
+        return socket.send(JSON.stringify({ type: 'reply', request, value: assess(seen) }));
+      sent.push(message);
+      server.send(text);
+    });
+  });
+  await page.goto(runner.at('/cluster/'));
+  return sent;
+}
+
+const overflowing = (page: Page) =>
+  page
+    .locator('html, .cluster-box, .cluster-details')
+    .evaluateAll(all => all.filter(one => one.scrollWidth > one.clientWidth).map(one => one.className));
+
+test('without a plan, the page leads to the plan', async ({ page, runner }) => {
+  await page.goto(runner.at('/cluster/'));
+  await expect(page.locator('kfs-cluster')).toContainText('Your machines appear here once you have a plan');
+  const { exitCode, all } = await runner.kfs('health');
+  expect([exitCode, all]).toEqual([3, expect.stringContaining('kfs plan init')]);
+});
+
+test('a lab machine’s buttons send its name and an action, and the runner judges them', async ({
+  page,
+  runner,
+}) => {
+  const seen = wellCluster();
+  const sent = await open(page, runner, seen);
+  await box(page, 'n2').getByRole('button', { name: 'Pull cable' }).click();
+  await expect(page.locator('.kfs-notice-bar')).toContainText("n2 isn't a machine of the lab");
+  seen.lab.set('n2', { power: 'off', cable: 'out' });
+  await expect(box(page, 'n2').getByRole('button', { name: 'Plug in' })).toBeFocused();
+  await box(page, 'n2').getByRole('button', { name: 'Switch on' }).click();
+  await expect
+    .poll(() => sent.slice(-2))
+    .toEqual(['unplug', 'on'].map(action => ({ type: 'lab.switch', machine: 'n2', action })));
+});
+
+for (const count of [1, 3, 50]) {
+  test(`${count} machines fit a wide screen and a phone, light and dark`, async ({ page, runner }) => {
+    // axe measures the contrast of every word of fifty machines.
+    test.slow(count === 50);
+    const seen = wellCluster(count);
+    await open(page, runner, seen);
+    seen.lab.set(`n${count}`, { power: 'on', cable: 'out' });
+    await box(page, 'n1').getByRole('button', { name: 'n1' }).click();
+    await expect(box(page, `n${count}`)).toContainText('cable out');
+    await expect(page.locator('.cluster-machine')).toHaveCount(count);
+    expect(await overflowing(page)).toEqual([]);
+    await expectAccessible(page);
+    await page.setViewportSize(PHONE);
+    await page.evaluate(() => document.documentElement.setAttribute('data-theme', 'dark'));
+    expect(await overflowing(page)).toEqual([]);
+    await expectAccessible(page);
+  });
+}

@@ -12,16 +12,16 @@ const inLab = (state: string, argv: string[], signal: AbortSignal) =>
 export async function countStrayPackets(state: string, signal: AbortSignal): Promise<void> {
   const { pods, services } = loadPlan(statePaths(state).plan);
   const rules = [
-    'add table ip strays',
-    'add chain ip strays router { type filter hook prerouting priority filter; }',
-    `add rule ip strays router meta pkttype host ip daddr { ${pods}, ${services} } counter`,
+    'add table netdev strays',
+    'add chain netdev strays router { type filter hook ingress device br0 priority filter; }',
+    `add rule netdev strays router ip daddr { ${pods}, ${services} } counter`,
   ];
   await inLab(state, ['nft', rules.join('; ')], signal);
 }
 
 /** The counters that have seen a packet. */
 export async function strayPackets(state: string, signal: AbortSignal): Promise<string[]> {
-  const { stdout } = await inLab(state, ['nft', 'list', 'table', 'ip', 'strays'], signal);
+  const { stdout } = await inLab(state, ['nft', 'list', 'table', 'netdev', 'strays'], signal);
   const counters = stdout.split('\n').filter(line => line.includes('counter'));
   if (counters.length === 0) return ['the router counts nothing'];
   return counters.filter(line => !line.includes('packets 0 ')).map(line => line.trim());

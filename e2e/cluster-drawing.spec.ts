@@ -1,6 +1,9 @@
 /** The drawing on the page Cluster, with clusters that loopback can't be: a lab, fifty machines, and the recording. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { assess } from '../runner/cluster/health/assess.ts';
+import type { Recording } from '../runner/cluster/health/model.ts';
 import type { Seen } from '../runner/cluster/health/seen.ts';
 import { wellCluster } from '../runner/cluster/health/testing/seen.ts';
 import type { BookRunner } from './support/runner.ts';
@@ -8,6 +11,7 @@ import { expect, expectAccessible, test } from './support/test.ts';
 
 test.use({ of: 'cluster-drawing' });
 
+const RECORDING = join(import.meta.dirname, '..', 'public', 'recordings', 'cluster.json');
 const PHONE = { width: 390, height: 844 };
 const box = (page: Page, name: string) => page.getByRole('group', { name, exact: true });
 
@@ -75,3 +79,26 @@ for (const count of [1, 3, 50]) {
     await expectAccessible(page);
   });
 }
+
+test('without the runner, the page plays the recording of a real run', async ({ page, runner }) => {
+  const sockets: string[] = [];
+  page.on('websocket', socket => sockets.push(socket.url()));
+  await page.goto(`${runner.origin}/basics/files/`);
+  await page.getByRole('link', { name: 'Watch a cluster' }).click();
+  await expect(page.locator('kfs-cluster')).toContainText('This is a recording');
+  const position = page.getByRole('slider', { name: 'Position' });
+  await expect(position).not.toHaveValue('0');
+  await expect(page.getByRole('button', { name: 'Cut power' })).toHaveCount(0);
+
+  const { first, changes } = JSON.parse(readFileSync(RECORDING, 'utf8')) as Recording;
+  const change = changes[0]!;
+  await position.fill(String(Math.ceil((change.at - first.at) / 1000)));
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'What has happened' })).toContainText(change.text);
+  await expectAccessible(page);
+  await position.press('End');
+  await expect(page.getByRole('region', { name: 'What has happened' })).toContainText(changes.at(-1)!.text);
+  await page.getByRole('button', { name: 'Play again' }).click();
+  await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
+  expect(sockets).toEqual([]);
+});

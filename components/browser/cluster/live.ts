@@ -13,7 +13,7 @@ const OLD_MS = 5000;
 export function showLive(host: HTMLElement, base: string): () => void {
   const view = new ClusterView(base, (machine, action) => void press(machine, action));
   const notice = h('p', { class: 'cluster-notice' }, 'Connecting to the runner…');
-  const recording = h('a', { href: '?recording' }, 'watch a recording of a machine that fails');
+  const recording = h('a', { href: '?recording' }, 'watch a recording of three lab machines');
   const foot = h('p', { class: 'cluster-foot' }, 'In a terminal, ', h('code', {}, 'kfs health'));
   foot.append(' shows the same. You can also ', recording, '.');
   host.replaceChildren(notice, view.element, foot);

@@ -34,8 +34,8 @@ const about = ({ first }: Recording, base: string, hasRunner: boolean) =>
     'p',
     { class: 'cluster-about' },
     h('strong', {}, 'This is a recording'),
-    ` of ${first.machines.length} lab machines during a drill from `,
-    h('a', { href: `${base}many-machines/scale-out-drills/` }, 'Switch one off'),
+    ` of ${first.machines.length} lab machines on their way through `,
+    h('a', { href: `${base}many-machines/scale-out/` }, 'Scale out'),
     '. ',
     ...(hasRunner
       ? [h('a', { href: `${base}cluster/` }, 'Back to your own cluster'), '.']

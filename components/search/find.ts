@@ -94,11 +94,12 @@ const letters = (text: string): string =>
     .toLowerCase()
     .replace(/[^\p{L}\p{N}\s]/gu, '');
 
-/** Leads to the section with these words in its heading, or else with the most matches. */
+/** Leads to the section with the shortest heading that contains these words, or else with the most matches. */
 function hitOf({ url, excerpt, meta, sub_results }: Fragment, phrase: string): Hit {
   const title = meta.title ?? url;
   const ranked = sub_results.toSorted((a, b) => b.locations.length - a.locations.length);
-  const best = ranked.find(section => isHeaded(section, phrase)) ?? ranked[0];
+  const headed = ranked.filter(section => isHeaded(section, phrase));
+  const best = headed.toSorted((a, b) => a.title.length - b.title.length)[0] ?? ranked[0];
   if (!best || best.url === url || best.url.endsWith('#_top'))
     return { url, title, excerpt: best?.excerpt ?? excerpt };
   return { url: best.url, title, section: best.title, excerpt: best.excerpt };

@@ -1,31 +1,46 @@
-/** The first edition of the book that counts as released, from the history of this checkout. */
-import { spawnSync } from 'node:child_process';
+/** The editions of the book that count as released, from the history of this checkout. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { CHECKOUT } from '../../runner/state.ts';
 
-export const EDITION = 'f44f03d';
+export interface Edition {
+  commit: string;
+  /** The size of the system disks, in GiB. */
+  disk: string;
+  /** Whether this edition's own book grows the cluster to three machines, before today's takes over. */
+  grows: boolean;
+  /** What `kfs run` must announce before it begins to bring such a cluster along. */
+  announces: RegExp[];
+  /** Changes the unpacked book, so that it works with today's programs. */
+  adapt?(folder: string): void;
+}
 
-/**
- * In GiB. This edition made no partitions for the monitor and a second system, and on a disk of this size today's
- * installer doesn't either.
- */
-export const DISK = '20';
+export const EDITIONS: Edition[] = [
+  // On several machines, it shortened the timeouts of Ceph and Kubernetes.
+  { commit: 'caddd5e', disk: '32', grows: true, announces: [/finished steps run again/] },
+  // It made no partitions for the monitor and a second system, and on a disk of this size today's installer doesn't either.
+  {
+    commit: 'f44f03d',
+    disk: '20',
+    grows: false,
+    announces: [/finished steps run again/, /Your data stays: os-install/],
+    adapt: allowHelperPods,
+  },
+];
 
 /** Whether the history reaches back to it. */
-export const isHere = (): boolean =>
-  spawnSync('git', ['cat-file', '-e', `${EDITION}^{commit}`], { cwd: CHECKOUT }).status === 0;
+export const isHere = ({ commit }: Edition): boolean =>
+  !execaSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: CHECKOUT, reject: false }).failed;
 
-/** Writes the book into a directory, so that it works with today's programs. */
-export function writeBook(folder: string): void {
-  const { status, stdout, stderr } = spawnSync('git', ['archive', EDITION, 'content'], {
-    cwd: CHECKOUT,
-    maxBuffer: 2 ** 28,
-  });
-  if (status !== 0) throw new Error(`git archive: ${stderr}`);
-  const unpacked = spawnSync('tar', ['--extract', '--directory', folder], { input: stdout });
-  if (unpacked.status !== 0) throw new Error(`tar: ${unpacked.stderr}`);
-  // Its provisioner gave helper pods their capabilities unasked. Today's needs an option for that.
+export function writeBook({ commit, adapt }: Edition, folder: string): void {
+  const archive = execaSync('git', ['archive', commit, 'content'], { cwd: CHECKOUT, encoding: 'buffer' });
+  execaSync('tar', ['--extract', '--directory', folder], { input: archive.stdout });
+  adapt?.(folder);
+}
+
+/** Its provisioner gave helper pods their capabilities unasked. Today's needs an option for that. */
+function allowHelperPods(folder: string): void {
   const storage = join(folder, 'content/docs/one-machine/09-storage.mdx');
   const text = readFileSync(storage, 'utf8');
   writeFileSync(

@@ -65,7 +65,9 @@ export async function find(pagefind: Pagefind, query: string): Promise<Found> {
     pagefind.search(subject),
   ]);
   const results = Map.groupBy([...defined.results, ...headed, ...found.results], ({ id }) => id);
-  const hits = [...results.values()].map(same => async () => hitOf(await same[0]!.data(), typed.join(' ')));
+  const hits = [...results.values()].map(
+    same => async () => hitOf(await Promise.all(same.map(result => result.data())), typed.join(' ')),
+  );
   return { unknown, hits };
 }
 
@@ -94,11 +96,15 @@ const letters = (text: string): string =>
     .toLowerCase()
     .replace(/[^\p{L}\p{N}\s]/gu, '');
 
-/** Leads to the section with the shortest heading that contains these words, or else with the most matches. */
-function hitOf({ url, excerpt, meta, sub_results }: Fragment, phrase: string): Hit {
+/**
+ * Leads to the section with the shortest heading that contains these words, or else with the most matches.
+ * It takes the page as each search has found it, because a search for a phrase reports only the first match.
+ */
+function hitOf(fragments: Fragment[], phrase: string): Hit {
+  const { url, excerpt, meta, sub_results } = fragments[0]!;
   const title = meta.title ?? url;
   const ranked = sub_results.toSorted((a, b) => b.locations.length - a.locations.length);
-  const headed = ranked.filter(section => isHeaded(section, phrase));
+  const headed = fragments.flatMap(each => each.sub_results).filter(section => isHeaded(section, phrase));
   const best = headed.toSorted((a, b) => a.title.length - b.title.length)[0] ?? ranked[0];
   if (!best || best.url === url || best.url.endsWith('#_top'))
     return { url, title, excerpt: best?.excerpt ?? excerpt };

@@ -45,6 +45,7 @@ export const UNIT = [
   named('zsh', 'zsh', "reads the plan's variables"),
   named('cpio', 'cpio', 'unpacks an archive of ours'),
   named('dnsmasq-base', 'dnsmasq', 'answers machines that start from the network'),
+  named('uidmap', 'newuidmap', 'gives dnsmasq a user of its own in a namespace'),
   named('mtools', 'mtype', 'reads loader entries'),
   named('fdisk', 'sfdisk', 'makes a partition table to read'),
   named('dosfstools', 'mkfs.vfat', 'makes an EFI system partition to read'),

@@ -76,8 +76,7 @@ describe('a machine that starts from the network', { skip: noWire, timeout: 300_
     assert.match(outside, /^failed/);
   });
 
-  const skip = process.getuid?.() !== 0 && "the test's namespace has only one user";
-  test("is answered by servers that can't read the keys", { skip }, () => {
+  test("is answered by servers that can't read the keys", () => {
     assert.deepEqual(scene.users, ['nobody', 'nobody']);
   });
 

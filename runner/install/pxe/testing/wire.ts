@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { namespacesDenied } from '../../../../software/builder/namespaces.ts';
 
 const asRoot = process.getuid?.() === 0;
-const NAMESPACES = asRoot ? ['--net'] : ['--user', '--map-root-user', '--net'];
+const NAMESPACES = asRoot ? ['--net'] : ['--user', '--map-auto', '--map-root-user', '--net'];
 
 /** Why this host can't, or false. */
 export const noWire = (!asRoot && namespacesDenied(NAMESPACES)?.why) ?? false;

@@ -34,7 +34,7 @@ const about = ({ first }: Recording, base: string, hasRunner: boolean) =>
     'p',
     { class: 'cluster-about' },
     h('strong', {}, 'This is a recording'),
-    ` of ${first.machines.length} lab machines on their way through `,
+    ` of ${first.machines.length} lab machines, one of which loses its power. You’ll get this cluster in `,
     h('a', { href: `${base}many-machines/scale-out/` }, 'Scale out'),
     '. ',
     ...(hasRunner

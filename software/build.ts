@@ -7,6 +7,7 @@ import type { Builder } from './builder/builder.ts';
 import { cached, type Report } from './builder/cache.ts';
 import { type Component, filesOf } from './component.ts';
 import { takeFromDebian } from './debian-files.ts';
+import { unpackDebianRoot } from './debian-root.ts';
 import { buildDebianSource } from './debian-source.ts';
 import { buildGo } from './go-build.ts';
 import { buildFolder } from './inputs.ts';
@@ -66,6 +67,7 @@ async function make(component: Component, draft: string, logFile: string, option
 function makeFiles(work: Work): Promise<void> {
   const { go, debian } = work.component;
   if (go) return buildGo(work, go);
+  if (debian!.root) return unpackDebianRoot(work, debian!);
   return debian!.source ? buildDebianSource(work, debian!) : takeFromDebian(work, debian!);
 }
 

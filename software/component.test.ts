@@ -20,10 +20,13 @@ go: { programs: { sample: example.com/sample } }
 const IN_PLAN: Record<string, string> = { 'cni-plugins': 'cni', 'kubernetes-e2e': 'kubernetes' };
 
 /** Components that a plan does not name: their version is nobody's choice. */
-const NOT_IN_PLAN = ['nfs', 'busybox', 'pause', 'setfattr'];
+const NOT_IN_PLAN = ['nfs', 'busybox', 'pause', 'setfattr', 'csi-sanity', 'databases'];
 
 /** Small programs of this project, which are no one's module. */
-const OURS = ['pause', 'setfattr'];
+const OURS = ['pause', 'setfattr', 'csi-rbd'];
+
+/** Programs of several modules in one component, which has the version of the first. */
+const BUNDLES = ['csi-sidecars'];
 
 function folderWith(root: string, yaml: string): string {
   mkdirSync(join(root, 'sample'), { recursive: true });
@@ -59,7 +62,8 @@ test('what a component calls its version is the version of the module that is bu
   for (const { name, version, folder, go } of loadComponents()) {
     if (!go || OURS.includes(name)) continue;
     const goMod = readFileSync(join(folder, 'go.mod'), 'utf8');
-    for (const program of Object.values({ ...go.programs, ...go.tests }))
+    const programs = Object.values({ ...go.programs, ...go.tests });
+    for (const program of BUNDLES.includes(name) ? programs.slice(0, 1) : programs)
       assert.equal(owningModule(goMod, program)?.version.replace('+incompatible', ''), version, program);
     for (const stamp of Object.values(go.stamps))
       if (/\d+\.\d+\.\d+/.test(stamp)) assert.equal(stamp.replace(/^v/, ''), version, name);
@@ -73,6 +77,8 @@ test('a component that says too much, too little, or two ways of making it, is r
     [GOOD.replace('version: 1.2.3', 'version: v1.2.3'), /version/],
     [GOOD.replace(/^go:.*$/m, ''), /either go or debian/],
     [`${GOOD}debian: { package: a, version: "1", files: { a: /a } }\n`, /either go or debian/],
+    [GOOD.replace(/^go:.*$/m, 'debian: { package: a, version: "1" }'), /either files or root/],
+    [GOOD.replace(/^go:.*$/m, 'debian: { package: a, version: "1", root: { with: [-o] } }'), /root\.with/],
   ] as const) {
     assert.throws(
       () => loadComponents(folderWith(root, yaml)),

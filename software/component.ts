@@ -11,6 +11,8 @@ const go = z.strictObject({
   programs: z.record(z.string(), z.string()).default({}),
   /** File name → import path of a package whose tests are made a program (`go test -c`). */
   tests: z.record(z.string(), z.string()).optional(),
+  /** File name → a file of a module that go.mod pins, taken as it is. */
+  files: z.record(z.string(), z.strictObject({ module: z.string(), path: z.string() })).optional(),
   /** Package variable → string, set by the linker. */
   stamps: z.record(z.string(), z.string()).default({}),
 });
@@ -31,8 +33,17 @@ const debian = z.strictObject({
       options: z.array(z.string().regex(/^\S+$/)).default([]),
     })
     .optional(),
+  /** Instead of single files, the whole package with its dependencies, as the root of a container image. */
+  root: z
+    .strictObject({
+      /** Further packages. */
+      with: z.array(z.string().regex(/^[a-z0-9][a-z0-9.+-]+$/)).default([]),
+      /** Patterns of paths to leave out, without a leading slash. */
+      without: z.array(z.string()).default([]),
+    })
+    .optional(),
   /** File name → path in the package, or in its source when that is built. */
-  files: z.record(z.string(), z.string().startsWith('/')),
+  files: z.record(z.string(), z.string().startsWith('/')).default({}),
 });
 
 const schema = z
@@ -51,6 +62,9 @@ const schema = z
   })
   .refine(value => (value.go === undefined) !== (value.debian === undefined), {
     error: 'must contain either go or debian',
+  })
+  .refine(({ debian }) => !debian || Boolean(debian.root) !== Object.keys(debian.files).length > 0, {
+    error: 'debian must contain either files or root',
   });
 
 export type GoRecipe = z.infer<typeof go>;
@@ -62,9 +76,19 @@ export type Component = z.infer<typeof schema> & {
   folder: string;
 };
 
+/** The only file of a component with `debian.root`. */
+export const ROOT_FILE = 'root.tar';
+
+/** The programs that Go compiles for a component, sorted. */
+export const programsOf = ({ go }: Component): string[] =>
+  Object.keys({ ...go?.programs, ...go?.tests }).sort();
+
 /** The files that making a component yields, sorted. */
-export const filesOf = ({ go, debian }: Component): string[] =>
-  Object.keys(go ? { ...go.programs, ...go.tests } : (debian?.files ?? {})).sort();
+export function filesOf(component: Component): string[] {
+  const { go, debian } = component;
+  if (debian?.root) return [ROOT_FILE];
+  return [...programsOf(component), ...Object.keys(go?.files ?? debian?.files ?? {})].sort();
+}
 
 /** Every component, sorted by name. Throws `software-invalid` naming the file. */
 export function loadComponents(root = import.meta.dirname): Component[] {

@@ -51,3 +51,13 @@ test('a program that is built from the source of a package has only what its com
   assert.match(output, /Keepalived v2\.3\.3/);
   assert.doesNotMatch(output, /SNMP_V3|LVS /);
 });
+
+test('a root from Debian packages has their dependencies, and not what it leaves out', { skip }, async t => {
+  const databases = loadComponents().find(({ name }) => name === 'databases') ?? assert.fail();
+  const folder = await buildComponent(databases, options(t));
+  assert.match(readFileSync(join(folder, 'packages.txt'), 'utf8'), /^libc6 /m);
+  const names = execFileSync('tar', ['--list', '--file', join(folder, 'root.tar')], { encoding: 'utf8' });
+  assert.match(names, /^\.\/usr\/lib\/postgresql\/17\/bin\/pg_amcheck$/m);
+  assert.match(names, /^\.\/etc\/passwd$/m);
+  assert.doesNotMatch(names, /usr\/share\/doc/);
+});

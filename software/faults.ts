@@ -7,7 +7,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Builder } from './builder/builder.ts';
-import { type Component, filesOf } from './component.ts';
+import { type Component, programsOf } from './component.ts';
 import { runWithGo } from './go-run.ts';
 import { buildFolder } from './inputs.ts';
 
@@ -59,7 +59,7 @@ export async function knownFaults(components: Component[], builder: Builder): Pr
   const { Dir: folder, Version: version } = JSON.parse(asked) as { Dir: string; Version: string };
   const out = await mkdtemp(join(tmpdir(), 'kfs-faults-'));
   try {
-    const programs = built.flatMap(one => filesOf(one).map(file => `${one.name}/${file}`));
+    const programs = built.flatMap(one => programsOf(one).map(file => `${one.name}/${file}`));
     await runWithGo(builder, ['sh', '-c', LOOK, 'sh', join(folder, 'data/osv'), ...programs], {
       binds: [
         { from: join(import.meta.dirname, 'govulncheck'), to: '/src' },
@@ -70,7 +70,7 @@ export async function knownFaults(components: Component[], builder: Builder): Pr
       what: 'searching the builds for known faults',
     });
     const found = (component: Component) =>
-      filesOf(component).map(async program => ({
+      programsOf(component).map(async program => ({
         program,
         faults: parseFaults(await readFile(join(out, `${component.name}.${program}`), 'utf8')),
       }));

@@ -3,10 +3,13 @@ import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { RunOptions } from './builder/builder.ts';
 import { cacheFolder } from './builder/cache.ts';
-import { filesOf, type GoRecipe } from './component.ts';
+import { type GoRecipe, programsOf } from './component.ts';
 import { type CompileMeter, compileMeter } from './go-meter.ts';
 import { ARCH, GO } from './inputs.ts';
 import type { Work } from './work.ts';
+
+/** The programs import the module, so Go has fetched it and compared it with go.sum. */
+const COPY = 'folder=$(go list -m -f {{.Dir}} "$1") && cp "$folder/$2" "/out/$3"';
 
 export async function buildGo(work: Work, recipe: GoRecipe): Promise<void> {
   const { component, builder, draft, signal, log } = work;
@@ -21,7 +24,7 @@ export async function buildGo(work: Work, recipe: GoRecipe): Promise<void> {
   };
   const meter = compileMeter(component.name, work.report);
   await prepare(work, recipe, inside, meter);
-  for (const name of filesOf(component)) {
+  for (const name of programsOf(component)) {
     const onLine = (line: string) => {
       log(line);
       meter.line(line);
@@ -29,6 +32,15 @@ export async function buildGo(work: Work, recipe: GoRecipe): Promise<void> {
     const what = `building ${name} of ${component.name} ${component.version}`;
     await builder.run(goBuildArgv(recipe, name), { ...inside, signal, onLine, what });
     meter.linked(name);
+  }
+  for (const [name, { module, path }] of Object.entries(recipe.files ?? {})) {
+    const what = `taking ${name} from ${module}`;
+    await builder.run(['sh', '-c', COPY, 'copy', module, path, name], {
+      ...inside,
+      signal,
+      onLine: log,
+      what,
+    });
   }
   await rm(temporary, { recursive: true, force: true });
 }

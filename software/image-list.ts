@@ -12,7 +12,7 @@ const schema = z.record(
   z.strictObject({
     /** Its version is the image's tag. */
     component: z.string(),
-    /** Path in the image → `<component>/<program>`. */
+    /** Path in the image → `<component>/<program>`. For `/`, it's the archive of a component with `debian.root`. */
     files: z.record(z.string().startsWith('/'), z.string()),
     /** Path of a file in the image → further names for it, in the same folder. */
     names: z.record(z.string().startsWith('/'), z.array(z.string())).default({}),

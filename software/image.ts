@@ -58,13 +58,15 @@ export async function makeImage(
   const folder = await mkdtemp(join(tmpdir(), 'kfs-image-'));
   const reference = `${address}/${image.name}:${image.version}`;
   try {
-    const layer = await makeLayer(folder, sources, image.names, tools.signal);
+    const { '/': root, ...files } = sources;
+    const layer = await makeLayer(folder, files, image.names, tools.signal);
     const crane = (...args: string[]) =>
       run([tools.crane, ...args], { what: `making image ${image.name}`, signal: tools.signal });
     await crane(
       'append',
       '--oci-empty-base',
       '--platform=linux/amd64',
+      ...(root ? ['--new_layer', root] : []),
       '--new_layer',
       layer,
       '--new_tag',
@@ -108,6 +110,7 @@ async function makeLayer(
   signal?: AbortSignal,
 ): Promise<string> {
   const root = join(folder, 'root');
+  await mkdir(root);
   for (const [path, source] of Object.entries(sources)) {
     await mkdir(dirname(join(root, path)), { recursive: true });
     await run(['install', '-m', '0755', source, join(root, path)], { signal });

@@ -25,6 +25,20 @@ local-path-provisioner:
   files: { /local-path-provisioner: local-path-provisioner/local-path-provisioner }
   entrypoint: [/local-path-provisioner]
   user: "0:0"
+csi-sidecars:
+  component: csi-sidecars
+  files:
+    /csi-provisioner: csi-sidecars/csi-provisioner
+    /csi-resizer: csi-sidecars/csi-resizer
+    /csi-snapshotter: csi-sidecars/csi-snapshotter
+    /snapshot-controller: csi-sidecars/snapshot-controller
+  entrypoint: [/csi-provisioner]
+  user: "65532:65532"
+csi-rbd-release:
+  component: csi-rbd
+  files: { /csi-rbd-release: csi-rbd/csi-rbd-release }
+  entrypoint: [/csi-rbd-release]
+  user: "65532:65532"
 etcd:
   component: etcd
   files: { /etcd: etcd/etcd, /etcdctl: etcd/etcdctl }
@@ -57,3 +71,9 @@ e2e:
   files: { /e2e.test: kubernetes-e2e/e2e.test, /kubectl: kubernetes/kubectl }
   entrypoint: [/e2e.test]
   user: "65532:65532"
+# Made of Debian's packages: the file for `/` is an archive of them, which is unpacked there.
+databases:
+  component: databases
+  files: { /: databases/root.tar, /busybox: busybox/busybox }
+  entrypoint: [/bin/sh]
+  user: "65534:65534"

@@ -29,3 +29,8 @@ test('what Debian only built once more is no newer version, and a security fix i
   assert.ok(isSameSource('1:1.37.0-6+b4', '1:1.37.0-6+b4'));
   assert.ok(!isSameSource('1:1.37.0-6+deb13u1', '1:1.37.0-6'));
 });
+
+test('a component that takes a whole series is outdated only by another series', () => {
+  assert.ok(isSameSource('17.6-0+deb13u1', '17.'));
+  assert.ok(!isSameSource('18.1-1', '17.'));
+});

@@ -15,7 +15,9 @@ export interface Newer {
 /** Without the mark that Debian gives to the same source, built once more. `+deb13u1` is a new source, and stays. */
 const sourceOf = (version: string): string => version.replace(/\+b\d+$/, '');
 
-export const isSameSource = (one: string, other: string): boolean => sourceOf(one) === sourceOf(other);
+/** A version that ends with a dot, such as `17.`, stands for its whole series. */
+export const isSameSource = (one: string, other: string): boolean =>
+  other.endsWith('.') ? one.startsWith(other) : sourceOf(one) === sourceOf(other);
 
 /** Components whose module has a newer release of the same major version, or whose package another version. */
 export async function outdated(components: Component[], builder: Builder): Promise<Newer[]> {

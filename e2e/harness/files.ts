@@ -5,7 +5,11 @@ import { CHECKOUT } from '../../runner/state.ts';
 import { testFiles } from './unit.ts';
 
 const NAMED = {
-  builder: ['software/builder/builder.test.ts', 'software/os-image/stick.test.ts'],
+  builder: [
+    'software/builder/builder.test.ts',
+    'software/os-image/stick.test.ts',
+    'software/csi-rbd.test.ts',
+  ],
   images: ['software/image.test.ts'],
   host: [
     'runner/pki/go.test.ts',

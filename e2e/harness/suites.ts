@@ -13,6 +13,7 @@ import { byHandSuite } from '../by-hand/suite.ts';
 import { killedSuite } from '../killed/suite.ts';
 import { mistakesSuite } from '../mistakes/suite.ts';
 import { upgradedSuite } from '../upgraded/suite.ts';
+import { VOLUME_SUITES } from '../volumes/suites.ts';
 import { browserSuite } from './browser.ts';
 import { FILES } from './files.ts';
 import { CHROMIUM, GO, POPPLER, PYFLAKES, SHELLCHECK, SSH, SUDO, UNIT } from './packages.ts';
@@ -65,7 +66,11 @@ export const SUITES: Suite[] = [
   labBuildSuite,
   labEtcdSuite,
   unitSuite(
-    { name: 'builder', scope: 'lab', about: 'the builder, and the stick that it makes' },
+    {
+      name: 'builder',
+      scope: 'lab',
+      about: "the builder, the stick that it makes, and the CSI driver's Go tests",
+    },
     FILES.builder,
   ),
   unitSuite(
@@ -117,6 +122,7 @@ export const SUITES: Suite[] = [
     },
     FILES.network,
   ),
+  ...VOLUME_SUITES,
   machinesSuite,
   threeSuite,
   byHandSuite,

@@ -13,6 +13,8 @@ export const VERSIONS = {
   local_path_provisioner: '0.0.37',
   metrics_server: '0.9.1',
   kube_network_policies: '0.8.0',
+  csi_rbd: '1.0.0',
+  csi_sidecars: '6.4.1',
   keepalived: '2.3.3',
   go: '1.26.12',
 } as const;

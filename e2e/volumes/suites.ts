@@ -1,0 +1,92 @@
+/** Slow: the class `block`, judged by Kubernetes' own tests, by hard trials, and by two real databases. */
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { oneTest, runBook } from '../book/book-run.ts';
+import { onCluster } from '../book/cluster.ts';
+import { addMachines } from '../book/power-on.ts';
+import { holds } from '../book/trial.ts';
+import { type Counts, failure, runCommand, type Suite } from '../harness/suite.ts';
+import { describe, judge } from './ginkgo.ts';
+
+const STORAGE = 'one-machine/storage';
+
+const TRIALS = {
+  killed: 'a driver that is killed after any command loses and leaks nothing',
+  superblock: 'a volume without its superblock is refused, and stays as it is',
+  generations: 'twenty generations of clones mount, and leave nothing when deleted in any order',
+  little_memory: 'a pod with little memory writes a gigabyte',
+  full_pool: 'a writer waits while Ceph is full, and loses nothing',
+  shutdown: 'the machine shuts down with a busy volume',
+  move: 'a claim moves to block, although the command fails and is interrupted',
+  figures: 'the time to a running pod, the memory, and pgbench beside the other places',
+};
+
+const FAULTS = {
+  start: 'both databases take commits',
+  cut: 'they lose no commit in a power failure',
+  cable: 'nor when the cable is out, and they can move back',
+  freeze: 'nor when their machine hangs',
+  kubelet: 'nor when its kubelet stops, and they stay',
+  switch: 'nor when the switch restarts',
+};
+
+const script = (name: string, argument: string, state: string, signal: AbortSignal) =>
+  runCommand('bash', [join(import.meta.dirname, name), argument], signal, { KFS_STATE: state });
+
+const trialsOf = (name: string, titles: Record<string, string>, state: string, signal: AbortSignal) =>
+  Object.entries(titles).map(([trial, title]) => async (): Promise<Counts> => {
+    const wrong = async () =>
+      (await script(name, trial, state, signal)) ? [`${name} ${trial} has failed`] : [];
+    return oneTest(await holds(title, signal, wrong));
+  });
+
+const ginkgoSuite = (name: string, file: string): Suite['run'] =>
+  onCluster(
+    name,
+    (state, { output, signal }) => [
+      async () => {
+        const status = await script(file, output, state, signal);
+        if (status !== 0) return failure(`${file} ended with status ${status}`);
+        const verdict = judge(globSync(join(output, '*.json')).map(path => readFileSync(path, 'utf8')));
+        process.stdout.write(`${describe(verdict)}The logs are in ${output}.\n`);
+        return verdict.outcome;
+      },
+    ],
+    STORAGE,
+  );
+
+export const VOLUME_SUITES: Suite[] = [
+  {
+    name: 'csi-sanity',
+    scope: 'full',
+    minutes: 40,
+    about: "the driver for block devices against the CSI specification's own tests",
+    run: ginkgoSuite('csi-sanity', 'sanity.sh'),
+  },
+  {
+    name: 'csi-storage',
+    scope: 'full',
+    minutes: 80,
+    about:
+      "Kubernetes' external storage tests for the class block, with snapshots, clones, growth, and fsGroup",
+    run: ginkgoSuite('csi-storage', 'external.sh'),
+  },
+  {
+    name: 'volumes',
+    scope: 'full',
+    minutes: 60,
+    about: 'the class block with a killed driver, a damaged volume, a full pool, and a shutdown; its figures',
+    run: onCluster('volumes', (state, { signal }) => trialsOf('trials.sh', TRIALS, state, signal), STORAGE),
+  },
+  {
+    name: 'databases',
+    scope: 'full',
+    minutes: 120,
+    about: 'PostgreSQL and SQLite on three machines keep every commit through five faults',
+    run: onCluster('databases', (state, { signal }) => [
+      () => addMachines(state, ['2'], [], signal),
+      () => runBook(state, ['--to', 'scale-ledger-leaves', '--prove', '--destroy', 'n2', 'n3'], signal),
+      ...trialsOf('databases.sh', FAULTS, state, signal),
+    ]),
+  },
+];

@@ -13,6 +13,9 @@ hooks:
 # Steps of earlier editions, each with the step that replaces it.
 retired:
   control-first-again: base-inside
+  scale-block-key: scale-older-volumes
+  scale-block-driver: scale-older-volumes
+  scale-block-image: scale-single
   scale-failover: scale-defaults-control
   scale-connections: scale-defaults-machines
   scale-monitor-silence: scale-defaults-machines
@@ -156,6 +159,18 @@ parts:
           - slug: storage-one-writer
             title: One writer
             ends: Only one machine at a time gets a volume with the mode ReadWriteOnce.
+          - slug: storage-driver
+            title: A driver for block devices
+            ends: Every node can lock and mount a block device.
+          - slug: storage-block-class
+            title: The class block
+            ends: New claims get block devices.
+          - slug: storage-volumes
+            title: Growth, snapshots, and clones
+            ends: A volume has grown, and a snapshot has brought a file back.
+          - slug: storage-move
+            title: Move a claim
+            ends: The database has moved to a block device with its data.
       - slug: proof
         title: Proof
         ends: Everything works again after a power failure.

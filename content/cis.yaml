@@ -862,13 +862,13 @@ sections:
       - id: 5.1.6
         asks: Pods have a token only if they need one.
         on: workstation
-        steps: [control-default-accounts, node-dns, node-policies, node-metrics, storage-provisioner]
+        steps: [control-default-accounts, node-dns, node-policies, node-metrics, storage-provisioner, storage-sidecars]
         show: |
           kubectl get pods --all-namespaces --output=json |
             jq --raw-output '.items[] |
               select(any(.spec.volumes[]?; any(.projected.sources[]?; .serviceAccountToken))) |
               "\(.metadata.namespace)/\(.spec.serviceAccountName)"' | sort --unique |
-            every '^(kube-system/(coredns|kube-network-policies|metrics-server)|storage/provisioner)$'
+            every '^(kube-system/(coredns|kube-network-policies|metrics-server)|storage/(provisioner|sidecars|release))$'
       - id: 5.1.7
         asks: No one works as a member of the group `system:masters`.
         on: workstation
@@ -892,9 +892,9 @@ sections:
       - id: 5.1.9
         asks: As few users as possible can create volumes.
         on: workstation
-        steps: [storage-rights]
+        steps: [storage-rights, storage-sidecar-rights]
         show: |
-          allowing create persistentvolumes | every '^ClusterRole /storage-provisioner$'
+          allowing create persistentvolumes | every '^ClusterRole /storage-(provisioner|sidecars)$'
       - id: 5.1.10
         asks: As few users as possible can reach kubelets through the API server (`nodes/proxy`).
         on: workstation

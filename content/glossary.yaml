@@ -139,7 +139,7 @@ CRUSH:
 CSI:
   text: >-
     The container storage interface, through which Kubernetes requests volumes from a storage system. Each storage
-    system has its own driver, which runs in the cluster.
+    system has its own driver, which runs on every node.
   see: [Ceph, Pod]
 
 DaemonSet:

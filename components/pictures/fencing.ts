@@ -26,13 +26,13 @@ export const cableIsOut: Timeline = {
       from: 50,
       to: 60,
       name: 'The toleration runs out',
-      text: 'Kubernetes creates a new pod on another machine.',
+      text: 'Kubernetes marks the pod for deletion.',
     },
     {
       from: 60,
       to: 60,
       name: 'The fence closes',
-      text: 'That machine maps the image. It puts the old client on the blocklist, and takes the lock.',
+      text: 'Another node puts the old client on the blocklist, removes its lock, and deletes the pod.',
     },
     {
       from: 60,
@@ -56,12 +56,12 @@ export const kubeletHangs: Timeline = {
       from: 0,
       to: 60,
       name: 'Kubernetes waits',
-      text: "It can't tell this case from the first, and creates a new pod.",
+      text: "It can't tell this case from the first, and marks the pod for deletion.",
     },
     {
       from: 60,
-      name: 'The new pod is refused',
-      text: "Its machine can't map the image, and tries again until the kubelet has ended the old pod.",
+      name: 'The new pod waits',
+      text: 'No node may take the lock until the kubelet has ended the old pod.',
     },
   ],
 };

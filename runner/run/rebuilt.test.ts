@@ -38,6 +38,8 @@ const AGAIN: Record<string, string[]> = {
   KFS_BUILD_KUBE_NETWORK_POLICIES: ['node-policies'],
   KFS_BUILD_METRICS_SERVER: ['node-metrics'],
   KFS_BUILD_LOCAL_PATH_PROVISIONER: ['storage-provisioner'],
+  KFS_BUILD_CSI_RBD: ['storage-driver-digests', 'storage-driver-unit', 'storage-sidecars'],
+  KFS_BUILD_CSI_SIDECARS: ['storage-snapshot-kinds', 'storage-sidecars'],
 };
 
 let book: Manifest;

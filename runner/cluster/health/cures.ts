@@ -29,6 +29,7 @@ export const PAGES = {
   approver: link('How a node joins', 'one-machine/node-joining'),
   kubelet: link('The kubelet', 'one-machine/node-kubelet'),
   images: link('Move the registry to Ceph', 'one-machine/storage-database', 'move-the-registry-to-ceph'),
+  volumes: link('How full are they?', 'one-machine/storage-volumes', 'how-full-are-they'),
   address: link('An address that moves', 'many-machines/scale-out-address'),
 } satisfies Record<string, BookLink>;
 
@@ -51,6 +52,8 @@ const TESTS = new Map<string, [string, BookLink]>([
   ['node', [log('kubelet', 'kube-proxy'), PAGES.kubelet]],
   ['approver', [log('node-approver'), PAGES.approver]],
   ['images', ['systemctl status var-lib-registry.mount', PAGES.images]],
+  ['volumes', ['sudo df --type=ext4 --human-readable', PAGES.volumes]],
+  ['claimed', ['sudo ceph df', PAGES.volumes]],
 ]);
 
 export const RENEW: Cure = { next: 'On the workstation, run `kfs pki renew`.', cure: PAGES.renew };

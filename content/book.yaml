@@ -13,8 +13,8 @@ hooks:
 # Steps of earlier editions, each with the step that replaces it.
 retired:
   control-first-again: base-inside
-  scale-block-key: scale-older-volumes
-  scale-block-driver: scale-older-volumes
+  scale-block-key: storage-older-volumes
+  scale-block-driver: storage-older-volumes
   scale-block-image: scale-single
   scale-failover: scale-defaults-control
   scale-connections: scale-defaults-machines

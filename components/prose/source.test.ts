@@ -17,6 +17,6 @@ test('<Source> can show every file and region that a page names', () => {
       patterns.some(([, pattern = '']) => matchesGlob(file, pattern)),
       use,
     );
-    assert.ok(read(file).includes(region ? `//#region ${region}\n` : ''), use);
+    assert.ok(!region || new RegExp(`// ?#region ${region}\n`).test(read(file)), use);
   }
 });

@@ -28,7 +28,7 @@ test('a runner that lives is killed; where the run is over already nothing is hi
 
 test('the ssh processes of this configuration are killed; where there is none nothing is hit', async t => {
   const sshConfig = `/tmp/ssh-config-${process.pid}`;
-  const link = spawn('bash', ['-c', 'read -r', 'bash', sshConfig], { argv0: 'ssh' });
+  const link = spawn('bash', ['--norc', '-c', 'read -r', 'bash', sshConfig], { argv0: 'ssh' });
   t.after(() => link.kill('SIGKILL'));
   await once(link, 'spawn');
   const closed = once(link, 'close');

@@ -1,12 +1,13 @@
 #!/bin/bash
 # external.sh REPORTS: Kubernetes' own tests for a storage driver. They run on the workstation, in the lab's network.
 . "${0%/*}/cluster.sh"
-with_software kubernetes-e2e
+with_software kubernetes-e2e databases
 programs=$KFS_STATE/mirror/kubernetes-e2e/$KFS_VERSION_KUBERNETES/amd64
 export KUBE_TEST_REPO_LIST=$1/registries.yaml
 printf '%s: %s/e2e-test-images\n' promoterE2eRegistry "$registry" gcRegistry "$registry" > "$KUBE_TEST_REPO_LIST"
 
 # The tests need only a shell, or a pod that waits, from these images. Our agnhost has both.
+# Those with glibc in their name need GNU's dd, which the image of the databases has.
 images=$("$programs/e2e.test" --list-images | grep -E '/(agnhost|busybox|pause|nginx|glibc-dns-testing):' | cut -d/ -f2-)
 at "$KFS_FIRST" sudo bash -es <<EOF
 export SSL_CERT_FILE=/etc/kfs/services-ca.crt
@@ -14,7 +15,9 @@ systemctl start registry-fill.service
 trap 'systemctl stop registry-fill.service' EXIT
 timeout 60 sh -c 'until crane catalog localhost:5001; do sleep 1; done' > /dev/null 2>&1
 for image in ${images//$'\n'/ }; do
-  crane copy localhost:5001/agnhost:$KFS_VERSION_KUBERNETES "localhost:5001/\$image" 2> /dev/null
+  ours=agnhost:$KFS_VERSION_KUBERNETES
+  [[ \$image != *glibc* ]] || ours=databases:1.0.0
+  crane mutate "localhost:5001/\$ours" --user=0:0 --tag="localhost:5001/\$image" > /dev/null 2>&1
 done
 EOF
 

@@ -60,7 +60,7 @@ toolbox:
 # What the pods of Kubernetes' own tests run; made when kubernetes-e2e is.
 agnhost:
   component: kubernetes-e2e
-  files: { /agnhost: kubernetes-e2e/agnhost, /bin/busybox: busybox/busybox }
+  files: { /agnhost: kubernetes-e2e/agnhost, /bin/busybox: busybox/busybox, /bin/nsenter: busybox/busybox }
   names: { /bin/busybox: *tools }
   entrypoint: [/agnhost]
   command: [pause]

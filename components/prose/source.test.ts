@@ -20,3 +20,8 @@ test('<Source> can show every file and region that a page names', () => {
     assert.ok(!region || new RegExp(`// ?#region ${region}\n`).test(read(file)), use);
   }
 });
+
+test('a page that shows a source imports the component', () => {
+  for (const page of globSync('content/docs/**/*.mdx', { cwd: CHECKOUT }))
+    assert.equal(read(page).includes('<Source '), read(page).includes('import Source '), page);
+});

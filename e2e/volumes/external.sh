@@ -1,5 +1,6 @@
 #!/bin/bash
-# external.sh REPORTS: Kubernetes' own tests for a storage driver. They run on the workstation, in the lab's network.
+# external.sh REPORTS [PATTERN]: Kubernetes' own tests for a storage driver, or those that match.
+# They run on the workstation, in the lab's network.
 . "${0%/*}/cluster.sh"
 with_software kubernetes-e2e databases
 programs=$KFS_STATE/mirror/kubernetes-e2e/$KFS_VERSION_KUBERNETES/amd64
@@ -22,8 +23,10 @@ done
 EOF
 
 # Tests wait most of the time, so four shares run side by side. Each has the tests that no earlier share has taken.
+shares=('subPath' 'snapshot|Snapshot' 'multiVolume|ephemeral' '')
+test $# = 1 || shares=("$2")
 share=0 taken='\[Disruptive\]|\[Serial\]'
-for tests in 'subPath' 'snapshot|Snapshot' 'multiVolume|ephemeral' ''; do
+for tests in "${shares[@]}"; do
   share=$((share + 1))
   kfs lab exec -- env KUBE_TEST_REPO_LIST="$KUBE_TEST_REPO_LIST" "$programs/e2e.test" \
     --provider=skeleton --disable-log-dump --kubeconfig="$KFS_STATE/admin.kubeconfig" \

@@ -26,6 +26,7 @@ with_software() {
 fresh_namespace() {
   kubectl delete namespace volumes --ignore-not-found
   kubectl create namespace volumes
+  kubectl label namespace volumes pod-security.kubernetes.io/warn=baseline
   here wait serviceaccount/default --for=create
 } > /dev/null
 
@@ -41,7 +42,8 @@ pod() {
   jq --null-input --arg name "$1" --arg image "$registry/$2" --arg memory "$3" --arg claimName "${4:-}" '{
     apiVersion: "v1", kind: "Pod", metadata: { $name },
     spec: { terminationGracePeriodSeconds: 1,
-      containers: [{ name: "main", $image, command: ["sleep", "infinity"], resources: { limits: { $memory } },
+      containers: [{ name: "main", $image, command: ["sleep", "infinity"],
+        resources: { requests: { memory: "16Mi" }, limits: { $memory } },
         volumeMounts: [{ name: "data", mountPath: "/data" }] }],
       volumes: [{ name: "data" } +
         if $claimName == "" then { emptyDir: {} } else { persistentVolumeClaim: { $claimName } } end] } }'

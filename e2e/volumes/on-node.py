@@ -99,10 +99,10 @@ def leftovers():
 def killed():
     def survives(commands, work, *args):
         kill_after(commands)
-        work(*args)
+        was_killed = work(*args) == "no answer"
         kill_after(0)
-        was_killed = driver.poll() is not None
         if was_killed:
+            driver.wait(10)
             start()
         must(work(*args))
         return was_killed

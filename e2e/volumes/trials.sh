@@ -28,12 +28,16 @@ little_memory() {
 
 is_full() { ceph health detail | grep OSD_FULL; }
 
+# Ceph ignores a ratio that is below the one before it.
+ratios() { printf 'osd set-%s-ratio %s\n' nearfull "$1" backfillfull "$2" full "$3" | ceph; }
+
 full_pool() {
   with_writer
-  trap 'ceph osd set-full-ratio 0.95' EXIT
-  ceph osd set-full-ratio "$(ceph df --format=json | jq '.stats | (.total_used_raw_bytes + 5e7) / .total_bytes')"
-  write 600
-  within 300 is_full
+  trap 'ratios 0.85 0.9 0.95' EXIT
+  soon=$(ceph df --format=json | jq '.stats | (.total_used_raw_bytes + 5e7) / .total_bytes')
+  ratios "$soon" "$soon" "$soon"
+  write 300
+  within 120 is_full
   sleep 20
   test "$(here exec writer -- sh -c 'test -e /data/done || echo waits')" = waits
   ceph osd set-full-ratio 0.95

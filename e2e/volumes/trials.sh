@@ -85,8 +85,9 @@ figures() {
     { claim "data-$n" block 1Gi; pod "pod-$n" toolbox:1.37.0 48Mi "data-$n"; } | start "pod-$n"
     echo "$((($(date +%s%N) - begun) / 1000000))"
   done | sort --numeric-sort | paste --serial --delimiters=' ' | sed 's/.*/from claim to running pod: & ms/'
-  at "$KFS_FIRST" ps -o rss=,comm= -C csi-rbd,csi-rbd-release,csi-provisioner,csi-resizer,csi-snapshotter,snapshot-contro |
-    awk '{ printf "%s: %d MiB resident\n", $2, $1 / 1024 }'
+  at "$KFS_FIRST" 'for id in $(pgrep "^(csi-|snapshot-contro)"); do cat "/proc/$id/status"; done' |
+    awk '$1 == "Name:" { name = $2 } $1 == "RssAnon:" { own = $2 }
+      $1 == "RssFile:" { printf "%s: %d MiB of its own, and %d of its program\n", name, own / 1024, $2 / 1024 }'
   for place in block shared disk; do
     if test "$place" = disk; then pod disk databases:1.0.0 512Mi; else
       claim "$place" "$place" 1Gi

@@ -29,11 +29,12 @@ is_recovered() {
 
 # all_stored DATABASE COMMAND…: the command must print every number that the database had acknowledged before.
 all_stored() {
-  local wanted stored
+  local wanted stored lost
   wanted=$(awk -v database="$1" '$2 == database { print $3 }' "$acknowledged" | sort)
   stored=$(inside "${@:2}" 'select n from commits' | sort)
   echo "$1 has acknowledged $(wc --lines <<< "$wanted") commits"
-  test -z "$(comm -23 <(echo "$wanted") <(echo "$stored") | tee /dev/stderr)"
+  lost=$(comm -23 <(echo "$wanted") <(echo "$stored"))
+  test -z "$lost" || { echo "$1 has lost: $lost"; false; }
 }
 
 judge() {

@@ -62,10 +62,12 @@ func (r Releaser) pod(ctx context.Context, pod core.Pod, neighbors []core.Pod) e
 	if err != nil || len(volumes) == 0 {
 		return err
 	}
+	// Try them all. An OSD that has taken over an image starts to count at the first request for it.
 	for _, volume := range volumes {
-		if err := r.TakeFrom(ctx, volume, pod.Spec.NodeName); err != nil {
-			return err
-		}
+		err = errors.Join(err, r.TakeFrom(ctx, volume, pod.Spec.NodeName))
+	}
+	if err != nil {
+		return err
 	}
 	log.Printf("deleting %s/%s, whose volumes %s has lost", pod.Namespace, pod.Name, pod.Spec.NodeName)
 	return r.API.Pods(pod.Namespace).Delete(ctx, pod.Name, meta.DeleteOptions{

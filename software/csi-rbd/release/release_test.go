@@ -71,7 +71,7 @@ func TestAPodIsDeletedOnlyWhenItCannotWrite(t *testing.T) {
 		"node is reachable":  {core.TaintNodeNotReady, []*core.Pod{pod("a", true, silent)}, nil},
 		"not being deleted":  {gone, []*core.Pod{pod("a", false, silent)}, nil},
 		"no claim":           {gone, []*core.Pod{pod("a", true, token)}, nil},
-		"node answers Ceph":  {gone, []*core.Pod{pod("a", true, claimed("answers"), silent)}, nil},
+		"node answers Ceph":  {gone, []*core.Pod{pod("a", true, claimed("answers"), silent)}, []string{"fence silent"}},
 		"shared file system": {gone, []*core.Pod{pod("a", true, silent, claimed("shared"))}, nil},
 		"another driver":     {gone, []*core.Pod{pod("a", true, silent, claimed("foreign"))}, nil},
 		"unknown claim":      {gone, []*core.Pod{pod("a", true, silent, claimed("missing"))}, nil},

@@ -54,6 +54,12 @@ export interface Ended {
   output: string;
 }
 
+interface Started {
+  child: ChildProcess;
+  ended: Promise<Ended>;
+  output: () => string;
+}
+
 export class BookLab {
   readonly state: string;
   readonly paths: ReturnType<typeof statePaths>;
@@ -77,11 +83,15 @@ export class BookLab {
   }
 
   /** A command of `kfs`, started and left to the caller; `output` is what it has printed so far. */
-  start(...args: string[]): { child: ChildProcess; ended: Promise<Ended>; output: () => string } {
+  start(...args: string[]): Started {
+    return this.#start(KFS, args);
+  }
+
+  #start(program: string, args: string[]): Started {
     appendFileSync(this.log, `\n$ kfs ${args.join(' ')}\n`);
     const from = readFileSync(this.log).length;
     const log = openSync(this.log, 'a');
-    const child = spawn(KFS, ['--state', this.state, ...args], {
+    const child = spawn(program, ['--state', this.state, ...args], {
       cwd: CHECKOUT,
       stdio: ['ignore', log, log],
       signal: this.#signal,
@@ -99,6 +109,11 @@ export class BookLab {
 
   kfs(...args: string[]): Promise<Ended> {
     return this.start(...args).ended;
+  }
+
+  /** The same with the program of another checkout. */
+  kfsOf(checkout: string, ...args: string[]): Promise<Ended> {
+    return this.#start(join(checkout, 'kfs'), args).ended;
   }
 
   /** Runs chapters or steps as a reader does who has said yes to everything. */

@@ -8,22 +8,22 @@ export interface Edition {
   commit: string;
   /** The size of the system disks, in GiB. */
   disk: string;
-  /** Whether this edition's own book grows the cluster to three machines, before today's takes over. */
-  grows: boolean;
+  /** Whether this edition builds three machines. Otherwise it builds one, and today's adds two. */
+  hasThree: boolean;
   /** What `kfs run` must announce before it begins to bring such a cluster along. */
   announces: RegExp[];
-  /** Changes the unpacked book, so that it works with today's programs. */
+  /** For an edition whose own programs can't be built anymore: changes its book, so that it works with today's. */
   adapt?(folder: string): void;
 }
 
 export const EDITIONS: Edition[] = [
-  // On several machines, it shortened the timeouts of Ceph and Kubernetes.
-  { commit: 'caddd5e', disk: '32', grows: true, announces: [/finished steps run again/] },
+  // On several machines, it shortened the timeouts of Ceph and Kubernetes, and mounted a volume with a script.
+  { commit: 'caddd5e', disk: '32', hasThree: true, announces: [/finished steps run again/] },
   // It made no partitions for the monitor and a second system, and on a disk of this size today's installer doesn't either.
   {
     commit: 'f44f03d',
     disk: '20',
-    grows: false,
+    hasThree: false,
     announces: [/finished steps run again/, /Your data stays: os-install/],
     adapt: allowHelperPods,
   },
@@ -33,8 +33,8 @@ export const EDITIONS: Edition[] = [
 export const isHere = ({ commit }: Edition): boolean =>
   !execaSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: CHECKOUT, reject: false }).failed;
 
-export function writeBook({ commit, adapt }: Edition, folder: string): void {
-  const archive = execaSync('git', ['archive', commit, 'content'], { cwd: CHECKOUT, encoding: 'buffer' });
+export function unpack({ commit, adapt }: Edition, folder: string): void {
+  const archive = execaSync('git', ['archive', commit], { cwd: CHECKOUT, encoding: 'buffer' });
   execaSync('tar', ['--extract', '--directory', folder], { input: archive.stdout });
   adapt?.(folder);
 }

@@ -2,7 +2,7 @@
  * Slow: a cluster that an earlier edition of the book has built comes along to this one, with everything on its disks. It
  * has three machines by then, or grows to three afterwards.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { duration } from '../../base/duration.ts';
@@ -13,14 +13,18 @@ import { sumOf } from '../book/book-run.ts';
 import { holds } from '../book/trial.ts';
 import { type Counts, failure, type Outcome, type Suite, type SuiteContext } from '../harness/suite.ts';
 import { cacheIsFreed } from './cache.ts';
-import { EDITIONS, type Edition, isHere, writeBook } from './edition.ts';
+import { EDITIONS, type Edition, isHere, unpack } from './edition.ts';
 import { differences, lookAt, putIn, storeImage } from './mine.ts';
+import { followsToNewNode, writeToScriptVolume } from './script-volume.ts';
 
 /** The last chapter that gives a cluster something to lose. */
 const END = 'one-machine/storage';
 
 /** From here on, all machines of the cluster do the same work, and every timeout is set. */
 const GROWN = 'scale-single-moves';
+
+/** On three machines, this chapter takes a quarter of an hour in each edition, and leaves nothing that others need. */
+const PROOF = 'one-machine/proof';
 
 const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
@@ -58,19 +62,23 @@ async function comesAlong(edition: Edition, lab: BookLab, { signal }: SuiteConte
 
   await buildBefore(edition, lab);
   await putIn(lab);
+  if (edition.hasThree) await writeToScriptVolume(lab);
   const before = await lookAt(lab);
-  const end = edition.grows ? GROWN : await lastStep();
+  const onThree = edition.hasThree ? await withoutProof() : ['--to', GROWN];
+  const steps = edition.hasThree ? onThree : ['--to', await lastStep()];
 
   await test('one command brings the cluster to this edition, and says first what runs again', async () => {
-    const { status, output } = await lab.kfs('run', '--to', end);
+    const { status, output } = await lab.kfs('run', ...steps);
     const said = edition.announces.every(words => words.test(output));
     return status === 0 && said ? [] : [output];
   });
   await test('everything that was in the cluster is there', async () =>
     differences(before, await lookAt(lab)));
-  if (!edition.grows) {
+  if (edition.hasThree) {
+    await test("the script's volume follows its pod to a new node", () => followsToNewNode(lab));
+  } else {
     await test('a second run changes nothing', async () =>
-      outputIfFailed(await lab.kfs('run', '--twice', '--to', end)));
+      outputIfFailed(await lab.kfs('run', '--twice', ...steps)));
     await test('two more machines join', async () => grow(lab));
     await test('everything is there on three machines', async () => differences(before, await lookAt(lab)));
   }
@@ -79,41 +87,56 @@ async function comesAlong(edition: Edition, lab: BookLab, { signal }: SuiteConte
     return [];
   });
   await test('a second run changes nothing on three machines', async () =>
-    outputIfFailed(await lab.kfs('run', '--twice', '--to', GROWN)));
+    outputIfFailed(await lab.kfs('run', '--twice', ...onThree)));
   await test('three machines meet the CIS benchmark', async () => outputIfFailed(await lab.kfs('cis')));
   await test('cached files are freed before the kubelet ends pods for them', () => cacheIsFreed(lab));
   return counts;
 }
 
-async function grow(lab: BookLab, ...options: string[]): Promise<string[]> {
+async function grow(lab: BookLab): Promise<string[]> {
   const orders = [
     ['plan', 'add', '2'],
     ['lab', 'up', '--closed', '--no-power'],
     ['run', '--to', GROWN, '--destroy', 'n2', 'n3'],
   ];
   for (const order of orders) {
-    const failed = outputIfFailed(await lab.kfs(...options, ...order));
+    const failed = outputIfFailed(await lab.kfs(...order));
     if (failed.length > 0) return failed;
   }
   return [];
 }
 
-/** The cluster of that edition. */
+/** The cluster of that edition. The lab is today's, because earlier ones can't be closed. */
 async function buildBefore(edition: Edition, lab: BookLab): Promise<void> {
   const begun = Date.now();
-  const book = mkdtempSync(join(tmpdir(), 'kfs-edition-'));
-  try {
-    writeBook(edition, book);
-    const last = await lastStep(book);
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-edition-'));
+  const book = folder.path;
+  unpack(edition, book);
+  const earlier = async (...args: string[]) =>
+    orThrow(await (edition.adapt ? lab.kfs('--book', book, ...args) : lab.kfsOf(book, ...args)));
+  const up = async () =>
     orThrow(await lab.kfs('lab', 'up', '--closed', '--no-power', '--disk', edition.disk));
-    orThrow(await lab.kfs('--book', book, 'run', '--to', 'plan'));
-    orThrow(await lab.kfs('--book', book, 'run', '--from', 'plan-show', '--to', last, '--destroy', 'n1'));
-    const failed = edition.grows ? await grow(lab, '--book', book) : [];
-    if (failed.length > 0) throw new Error(`the earlier edition doesn't grow:\n${failed.join('\n')}`);
-  } finally {
-    rmSync(book, { recursive: true, force: true });
+
+  await up();
+  if (edition.hasThree) {
+    await earlier('plan', 'add', '2');
+    await up();
   }
+  await earlier('run', '--to', 'plan');
+  // To restore a saved chapter, the earlier program would start its own lab, which is open.
+  const steps = edition.hasThree
+    ? [...(await withoutProof(book)), '--fresh', '--destroy', 'n1', 'n2', 'n3']
+    : ['--to', await lastStep(book), '--destroy', 'n1'];
+  await earlier('run', '--from', 'plan-show', ...steps);
   say(`the cluster of ${edition.commit}: ${duration(Date.now() - begun)}`);
+}
+
+/** The arguments of `kfs run` for all other steps up to three machines that do the same work. */
+async function withoutProof(book = CHECKOUT): Promise<string[]> {
+  const { chapters } = await compileBook(book);
+  const last = chapters.findIndex(({ steps }) => steps.includes(GROWN));
+  const chosen = chapters.slice(0, last + 1).filter(({ slug, steps }) => slug !== PROOF && steps.length > 0);
+  return [...chosen.map(({ slug }) => slug), '--to', GROWN];
 }
 
 async function lastStep(book = CHECKOUT): Promise<string> {

@@ -33,12 +33,18 @@ ratios() { printf 'osd set-%s-ratio %s\n' nearfull "$1" backfillfull "$2" full "
 
 full_pool() {
   with_writer
+  claim spare block 64Mi | here create --filename=-
+  here wait pvc/spare --for=jsonpath='{.status.phase}'=Bound --timeout=2m
+  spare=$(here get pvc spare --output=jsonpath='{.spec.volumeName}')
   trap 'ratios 0.85 0.9 0.95' EXIT
   soon=$(ceph df --format=json | jq '.stats | (.total_used_raw_bytes + 5e7) / .total_bytes')
   ratios "$soon" "$soon" "$soon"
   write 300
   within 120 is_full
+  here delete pvc spare
+  kubectl wait "pv/$spare" --for=delete --timeout=2m
   sleep 20
+  is_full
   test "$(here exec writer -- sh -c 'test -e /data/done || echo waits')" = waits
   ceph osd set-full-ratio 0.95
   is_intact

@@ -23,8 +23,8 @@ const END = 'one-machine/storage';
 /** From here on, all machines of the cluster do the same work, and every timeout is set. */
 const GROWN = 'scale-single-moves';
 
-/** On three machines, this chapter takes a quarter of an hour in each edition, and leaves nothing that others need. */
-const PROOF = 'one-machine/proof';
+/** Later chapters need *Proof* up to this step. On three machines, its rest takes a quarter of an hour in each edition. */
+const SHOP = 'proof-shop-open';
 
 const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
@@ -64,7 +64,7 @@ async function comesAlong(edition: Edition, lab: BookLab, { signal }: SuiteConte
   await putIn(lab);
   if (edition.hasThree) await writeToScriptVolume(lab);
   const before = await lookAt(lab);
-  const onThree = edition.hasThree ? await withoutProof() : ['--to', GROWN];
+  const onThree = edition.hasThree ? await toThree() : ['--to', GROWN];
   const steps = edition.hasThree ? onThree : ['--to', await lastStep()];
 
   await test('one command brings the cluster to this edition, and says first what runs again', async () => {
@@ -125,18 +125,21 @@ async function buildBefore(edition: Edition, lab: BookLab): Promise<void> {
   await earlier('run', '--to', 'plan');
   // To restore a saved chapter, the earlier program would start its own lab, which is open.
   const steps = edition.hasThree
-    ? [...(await withoutProof(book)), '--fresh', '--destroy', 'n1', 'n2', 'n3']
+    ? [...(await toThree(book)), '--fresh', '--destroy', 'n1', 'n2', 'n3']
     : ['--to', await lastStep(book), '--destroy', 'n1'];
   await earlier('run', '--from', 'plan-show', ...steps);
   say(`the cluster of ${edition.commit}: ${duration(Date.now() - begun)}`);
 }
 
-/** The arguments of `kfs run` for all other steps up to three machines that do the same work. */
-async function withoutProof(book = CHECKOUT): Promise<string[]> {
+/** The arguments of `kfs run` for three machines that do the same work, without the rest of *Proof*. */
+async function toThree(book = CHECKOUT): Promise<string[]> {
   const { chapters } = await compileBook(book);
   const last = chapters.findIndex(({ steps }) => steps.includes(GROWN));
-  const chosen = chapters.slice(0, last + 1).filter(({ slug, steps }) => slug !== PROOF && steps.length > 0);
-  return [...chosen.map(({ slug }) => slug), '--to', GROWN];
+  const names = chapters
+    .slice(0, last + 1)
+    .filter(({ steps }) => steps.length > 0)
+    .flatMap(({ slug, steps }) => (steps.includes(SHOP) ? steps.slice(0, steps.indexOf(SHOP) + 1) : [slug]));
+  return [...names, '--to', GROWN];
 }
 
 async function lastStep(book = CHECKOUT): Promise<string> {

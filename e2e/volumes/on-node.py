@@ -1,8 +1,10 @@
 """on-node.py TRIAL: runs as root on a node, with a driver of its own on the real pool. Fails with an exception."""
-import hashlib, os, random, shutil, struct, subprocess, sys, tempfile, time
+import hashlib, os, random, shutil, signal, struct, subprocess, sys, tempfile, time
+from concurrent.futures import ThreadPoolExecutor
 
 work = tempfile.mkdtemp(dir="/var/tmp")
 staging, driver = work + "/staging", None
+interruption = "STOP" if sys.argv[1] == "racer" else "KILL"
 os.mkdir(staging)
 os.mkdir(work + "/bin")
 for name in "rbd ceph mkfs.ext4 e2fsck mount umount resize2fs dd".split():
@@ -10,7 +12,7 @@ for name in "rbd ceph mkfs.ext4 e2fsck mount umount resize2fs dd".split():
         file.write(f"""#!/bin/sh
 {shutil.which(name)} "$@"; status=$?
 left=$(cat {work}/left) && echo $((left - 1)) > {work}/left
-test "$left" != 1 || kill -KILL $PPID
+test "$left" != 1 || kill -{interruption} $PPID
 exit $status
 """)
     os.chmod(file.name, 0o755)
@@ -20,15 +22,16 @@ def run(*argv):
     return subprocess.run(argv, check=True, stdout=subprocess.PIPE, text=True).stdout
 
 
-def kill_after(commands):
+def interrupt_after(commands):
     with open(work + "/left", "w") as file:
         file.write(str(commands))
 
 
 def start():
     global driver
-    kill_after(0)
-    driver = subprocess.Popen(["csi-rbd", "--node=trial", "--runtime=" + work, "--plugins=" + work],
+    interrupt_after(0)
+    driver = subprocess.Popen(["csi-rbd", "--node=trial-" + os.uname().nodename, "--runtime=" + work,
+                               "--plugins=" + work],
                               env={"PATH": f"{work}/bin:{os.environ['PATH']}"}, stderr=subprocess.DEVNULL)
     time.sleep(1.5)
 
@@ -98,9 +101,9 @@ def leftovers():
 
 def killed():
     def survives(commands, work, *args):
-        kill_after(commands)
+        interrupt_after(commands)
         was_killed = work(*args) == "no answer"
-        kill_after(0)
+        interrupt_after(0)
         if was_killed:
             driver.wait(10)
             start()
@@ -151,10 +154,51 @@ def generations():
         must(delete(name))
 
 
+def racer():
+    """Obeys racing.ts, which sends a line for each answer."""
+    name, pool, staged = "trial-a", ThreadPoolExecutor(), None
+
+    def is_paused():
+        with open(f"/proc/{driver.pid}/stat") as file:
+            return file.read().split()[2] == "T"
+
+    def outcome():
+        while not staged.done():
+            if is_paused():
+                return "paused"
+            time.sleep(0.2)
+        interrupt_after(0)
+        return "mounted" if os.path.ismount(staging) else "refused"
+
+    def begin(commands):
+        nonlocal staged
+        interrupt_after(commands)
+        staged = pool.submit(stage, name)
+        return outcome()
+
+    def resume():
+        driver.send_signal(signal.SIGCONT)
+        staged.result()
+        return outcome()
+
+    def vanish():
+        """Leaves the lock behind, as a machine does that loses its power."""
+        device = run("findmnt", "--noheadings", "--output=SOURCE", staging).strip()
+        run("umount", staging)
+        run("rbd", "device", "unmap", device)
+
+    orders = {"create": lambda: must(create(name)), "stage": begin, "resume": resume, "append": append,
+              "vanish": vanish, "unstage": lambda: must(unstage(name)), "delete": lambda: must(delete(name))}
+    print("ready", flush=True)
+    for line in sys.stdin:
+        order, *arguments = line.split()
+        print(orders[order](*arguments), flush=True)
+
+
 at_first = leftovers()
 start()
 try:
-    {"killed": killed, "superblock": superblock, "generations": generations}[sys.argv[1]]()
+    {"killed": killed, "superblock": superblock, "generations": generations, "racer": racer}[sys.argv[1]]()
     assert leftovers() == at_first, leftovers()
 finally:
     driver.kill()

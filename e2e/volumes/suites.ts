@@ -1,12 +1,14 @@
 /** Slow: the class `block`, judged by Kubernetes' own tests, by hard trials, and by two real databases. */
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { statePaths } from '../../runner/state.ts';
 import { oneTest, runBook } from '../book/book-run.ts';
 import { onCluster } from '../book/cluster.ts';
 import { addMachines } from '../book/power-on.ts';
 import { holds } from '../book/trial.ts';
 import { type Counts, failure, runCommand, type Suite } from '../harness/suite.ts';
 import { describe, judge } from './ginkgo.ts';
+import { race } from './racing.ts';
 
 const STORAGE = 'one-machine/storage';
 
@@ -15,7 +17,7 @@ const TRIALS = {
   superblock: 'a volume without its superblock is refused, and stays as it is',
   generations: 'twenty generations of clones mount, and leave nothing when deleted in any order',
   little_memory: 'a pod with little memory writes a gigabyte',
-  full_pool: 'a writer waits while Ceph is full, and loses nothing',
+  full_pool: 'while Ceph is full, a claim can be deleted, and a writer waits and loses nothing',
   shutdown: 'the machine shuts down with a busy volume',
   move: 'a claim moves to block, although the command fails and is interrupted',
   figures: 'the time to a running pod, the memory, and pgbench beside the other places',
@@ -39,6 +41,14 @@ const trialsOf = (name: string, titles: Record<string, string>, state: string, s
       (await script(name, trial, state, signal)) ? [`${name} ${trial} has failed`] : [];
     return oneTest(await holds(title, signal, wrong));
   });
+
+const neverTwoMounts = async (state: string, signal: AbortSignal): Promise<Counts> =>
+  oneTest(
+    await holds('two nodes never both mount a volume, wherever one of them pauses', signal, async () => {
+      await race(statePaths(state).sshConfig, signal);
+      return [];
+    }),
+  );
 
 const ginkgoSuite = (name: string, file: string): Suite['run'] =>
   onCluster(
@@ -86,6 +96,7 @@ export const VOLUME_SUITES: Suite[] = [
     run: onCluster('databases', (state, { signal }) => [
       () => addMachines(state, ['2'], [], signal),
       () => runBook(state, ['--to', 'scale-ledger-leaves', '--prove', '--destroy', 'n2', 'n3'], signal),
+      () => neverTwoMounts(state, signal),
       ...trialsOf('databases.sh', FAULTS, state, signal),
     ]),
   },

@@ -24,6 +24,14 @@ export async function writeToScriptVolume(lab: BookLab): Promise<void> {
 export async function followsToNewNode(lab: BookLab): Promise<string[]> {
   const driver = await lab.kubectl('get', 'pv/single', '--output=jsonpath={.spec.flexVolume.driver}');
   if (driver !== 'kfs/rbd') return [`the volume has the driver “${driver}”`];
+  const fenced = await lab.kubectl(
+    'get',
+    'pvc',
+    '--namespace=book',
+    '--selector=kfs/fenced',
+    '--output=name',
+  );
+  if (!fenced.includes('/single')) return ["the claim lacks its label, so its pod can't leave a silent node"];
   const former = await machineOfPod(lab);
   const target = MACHINES.findLast(machine => machine !== former)!;
   await asRoot(lab.paths.sshConfig, target, `rm --recursive ${FILES.join(' ')}`);

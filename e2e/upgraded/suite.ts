@@ -123,7 +123,7 @@ async function buildBefore(edition: Edition, lab: BookLab): Promise<void> {
     await up();
   }
   await earlier('run', '--to', 'plan');
-  // To restore a saved chapter, the earlier program would start its own lab, which is open.
+  // Without --fresh, the earlier program could restore a saved chapter in a lab of its own, which is open.
   const steps = edition.hasThree
     ? [...(await toThree(book)), '--fresh', '--destroy', 'n1', 'n2', 'n3']
     : ['--to', await lastStep(book), '--destroy', 'n1'];

@@ -188,7 +188,7 @@ def racer():
         run("rbd", "device", "unmap", device)
 
     orders = {"create": lambda: must(create(name)), "stage": begin, "resume": resume, "append": append,
-              "vanish": vanish, "unstage": lambda: must(unstage(name)), "delete": lambda: must(delete(name))}
+              "vanish": vanish, "delete": lambda: must(delete(name))}
     print("ready", flush=True)
     for line in sys.stdin:
         order, *arguments = line.split()

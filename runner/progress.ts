@@ -94,6 +94,8 @@ export function progressWords({ total, done, worn, failed, running }: Progress):
 export function absenceWords(steps: CountedStep[], hasPlan: boolean): string {
   if (!hasPlan) return 'needs a plan';
   if (steps.some(({ when }) => when?.includes('dhcp'))) return 'needs network.devices in the plan';
+  if (steps.some(({ when }) => when?.includes('alerts'))) return 'needs alerts.server in the plan';
+  if (steps.some(({ when }) => when?.includes('backup'))) return 'needs backup.target in the plan';
   return steps.some(({ when }) => when?.includes('several')) ? 'needs several machines' : 'nothing to run';
 }
 

@@ -6,8 +6,8 @@ import type { Place } from '../../base/errors.ts';
 
 export type StepKind = 'step' | 'event' | 'show' | 'gate';
 
-/** Conditions on the plan: it has more than one machine, or the cluster assigns the network's addresses. */
-export const CONDITIONS = ['several', 'dhcp'] as const;
+/** Conditions on the plan: it has more than one machine, the cluster assigns addresses, or it has the field of that name. */
+export const CONDITIONS = ['several', 'dhcp', 'backup', 'alerts'] as const;
 export type Condition = (typeof CONDITIONS)[number];
 
 export interface Check {

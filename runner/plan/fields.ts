@@ -176,3 +176,7 @@ export const file = z
         'name a file without quotes, `%`, `$`, or backslashes',
       ),
   });
+
+const anHour = say("that isn't an hour of the day", 'write a number from 0 to 23');
+
+export const hour = z.int().min(0, anHour).max(23, anHour);

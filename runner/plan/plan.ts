@@ -59,6 +59,8 @@ export interface Plan {
     /** Extra ssh_config that is read first (the lab's way in). */
     config?: string;
   };
+  backup?: { target: string; hour: number } | undefined;
+  alerts?: { server: string; email?: string | undefined; hour: number } | undefined;
   /** In order; the first is the one that is brought up alone. */
   machines: PlannedMachine[];
 }

@@ -3,6 +3,8 @@
  * from here. What a form cannot say (overlaps, doubles, sense) is in `sense.ts`.
  */
 import { z } from 'zod';
+import { alerts } from './alerts.ts';
+import { backup } from './backup.ts';
 import {
   address,
   disk,
@@ -174,6 +176,8 @@ const written = z
     mirror,
     versions,
     ssh,
+    backup,
+    alerts,
     machines: z
       .array(machine)
       .min(1, say('the plan has no machine', 'describe at least one (`kfs plan init` asks for the details)'))

@@ -1,4 +1,5 @@
 /** Does a plan of the right form make sense? Each rule says what is wrong, at which field, and what to do. */
+import { backupRule } from './backup.ts';
 import type { Draft, Finding } from './rule.ts';
 import { addressRules } from './sense-addresses.ts';
 import { machineRules } from './sense-machines.ts';
@@ -6,4 +7,6 @@ import { rangeRules } from './sense-ranges.ts';
 import { reservationRules } from './sense-reservations.ts';
 
 export const senseFindings = (draft: Draft): Finding[] =>
-  [...rangeRules, ...addressRules, ...machineRules, ...reservationRules].flatMap(rule => rule(draft));
+  [...rangeRules, ...addressRules, ...machineRules, ...reservationRules, backupRule].flatMap(rule =>
+    rule(draft),
+  );

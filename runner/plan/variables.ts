@@ -5,6 +5,8 @@
 
 import { CHECKOUT, type StatePaths } from '../state.ts';
 import { netmaskOf, nthAddress } from './addresses.ts';
+import { ALERTS_HOUR } from './alerts.ts';
+import { BACKUP_HOUR } from './backup.ts';
 import { buildBelow, buildOf } from './builds.ts';
 import { type Plan, type PlannedMachine, ROLES, subjectsOf } from './plan.ts';
 import { mirrorUrl } from './served.ts';
@@ -120,6 +122,15 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
     plan => nthAddress(plan.services, 10),
   ),
   cluster('KFS_SSH_USER', 'the login user on the machines', plan => plan.ssh.user),
+  cluster('KFS_BACKUP_TARGET', 'where backups go; empty without backups', plan => plan.backup?.target ?? ''),
+  cluster('KFS_BACKUP_HOUR', 'the hour at which the nightly backup is due, in UTC', plan =>
+    String(plan.backup?.hour ?? BACKUP_HOUR),
+  ),
+  cluster('KFS_ALERTS_SERVER', 'where alerts go; empty without alerts', plan => plan.alerts?.server ?? ''),
+  cluster('KFS_ALERTS_EMAIL', 'their e-mail address; empty for ntfy', plan => plan.alerts?.email ?? ''),
+  cluster('KFS_ALERTS_HOUR', 'the hour of the daily message, in UTC', plan =>
+    String(plan.alerts?.hour ?? ALERTS_HOUR),
+  ),
   cluster('KFS_FIRST', 'the name of the first machine, which starts the cluster alone', plan =>
     subjectsOf(plan, 'first').join(''),
   ),
@@ -127,6 +138,12 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
   holding(
     'machines',
     cluster('KFS_MACHINES', 'names of all machines, a list', plan => subjectsOf(plan, 'all').join(' ')),
+  ),
+  holding(
+    'machines',
+    cluster('KFS_ADDRESSES', 'their addresses, in the same order', plan =>
+      addressesOf(plan, 'all').join(' '),
+    ),
   ),
   ...ROLES.flatMap(role => [
     holding(

@@ -14,6 +14,8 @@ export const keyOf = ({ step, subject }: CellRef): string => `${step} ${subject}
 const MEETS: Record<Condition, (plan: Plan) => boolean> = {
   several: plan => plan.machines.length > 1,
   dhcp: plan => Boolean(plan.network.devices),
+  backup: plan => plan.backup !== undefined,
+  alerts: plan => plan.alerts !== undefined,
 };
 
 export const unmetCondition = ({ when }: Pick<Step, 'when'>, plan: Plan | null): Condition | undefined =>

@@ -51,6 +51,14 @@ function refuseNothing(runner: Runner, { what, subjects }: Selection, steps: Ste
     throw new KfsError('usage', `${named.id} is for a cluster that assigns the network's addresses`, {
       next: 'add `network.devices` to the plan',
     });
+  if (condition === 'backup')
+    throw new KfsError('usage', `${named.id} is for a cluster with backups`, {
+      next: 'add `backup.target` to the plan, or run `kfs lab backups`',
+    });
+  if (condition === 'alerts')
+    throw new KfsError('usage', `${named.id} is for a cluster that sends alerts`, {
+      next: 'add `alerts.server` to the plan, or run `kfs lab alerts`',
+    });
   const its = subjectsOfStep(named, plan);
   const wanted = subjects ? `not for ${subjects.join(', ')}` : `but the plan has no such machine`;
   throw new KfsError('usage', `${named.id} is for ${its.join(', ') || named.for || named.on}, ${wanted}`, {

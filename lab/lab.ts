@@ -4,7 +4,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { KfsError } from '../base/errors.ts';
+import { formatError, KfsError } from '../base/errors.ts';
 import { replaceFile } from '../base/replace-file.ts';
 import { type Lock, type Report, shareLock, takeLock } from '../software/builder/cache.ts';
 import { heldStill } from './checkpoints/running.ts';
@@ -22,6 +22,7 @@ import { requireHost } from './probe.ts';
 import { forgetRestore, restore, restoreCheckpoint } from './restore.ts';
 import { removeSaveDrafts, save } from './saves.ts';
 import { readSpec, type Spec } from './schemas.ts';
+import { serversOf } from './servers.ts';
 import {
   backendOf,
   checkPlan,
@@ -99,11 +100,20 @@ export class Lab {
       await startKeeper(this.paths, { ...spec, uplink: closed ? CLOSED : chooseUplink(), ...engine });
       writeSsh(this.paths, plan.machines);
       this.remember(spec);
+      await this.resumeServers(report);
       report({ phase: 'network', done: 1, total: 1, text: 'the network is there' });
       return (await ask(this.paths.socket, { type: 'status' }))!;
     } finally {
       await lock.release();
     }
+  }
+
+  /** The lab works without them, and the command that switches one on again needs a lab that is up. */
+  private async resumeServers(report: Report): Promise<void> {
+    for (const server of serversOf(this.paths))
+      await server
+        .resume(await this.insidePid())
+        .catch(error => report({ phase: 'servers', done: 1, total: 1, text: formatError(error) }));
   }
 
   /** Adapts a running lab to `spec`. Returns undefined if that takes a restart. */

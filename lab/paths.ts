@@ -11,6 +11,8 @@ export interface LabPaths {
   closed: string;
   machines: string;
   saves: string;
+  /** A directory for each server of the household. Neither restoring nor erasing changes them. */
+  servers: string;
   /** What a restore prepares before it puts anything in its place. */
   restoring: string;
   /** Held by who changes the lab as a whole: brings it up, saves, restores. */
@@ -51,6 +53,7 @@ export function labPaths(dir: string, run: string = runFolder(resolve(dir))): La
     closed: at('closed'),
     machines: at('machines'),
     saves: at('saves'),
+    servers: at('servers'),
     restoring: at('restore.draft'),
     upLock: at('up.lock'),
     disksLock: at('disks.lock'),

@@ -8,7 +8,16 @@ const names = (chosen: typeof all) => chosen.map(({ name }) => name);
 
 test('what is optional is made only when it is named', () => {
   const optional = names(all.filter(component => component.optional));
-  assert.deepEqual(optional, ['csi-sanity', 'databases', 'keepalived', 'kubernetes-e2e', 'nfs']);
+  assert.deepEqual(optional, [
+    'csi-sanity',
+    'databases',
+    'keepalived',
+    'kubernetes-e2e',
+    'nfs',
+    'ntfy',
+    'rest-server',
+    'restic',
+  ]);
   const unasked = names(choose(all, []));
   assert.deepEqual(
     unasked,

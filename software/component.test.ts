@@ -20,7 +20,17 @@ go: { programs: { sample: example.com/sample } }
 const IN_PLAN: Record<string, string> = { 'cni-plugins': 'cni', 'kubernetes-e2e': 'kubernetes' };
 
 /** Components that a plan does not name: their version is nobody's choice. */
-const NOT_IN_PLAN = ['nfs', 'busybox', 'pause', 'setfattr', 'csi-sanity', 'databases'];
+const NOT_IN_PLAN = [
+  'nfs',
+  'busybox',
+  'pause',
+  'setfattr',
+  'csi-sanity',
+  'databases',
+  'restic',
+  'rest-server',
+  'ntfy',
+];
 
 /** Small programs of this project, which are no one's module. */
 const OURS = ['pause', 'setfattr', 'csi-rbd'];

@@ -8,6 +8,7 @@ import { registerLifecycle } from './lab/lifecycle.ts';
 import { registerMachines } from './lab/machines.ts';
 import { printProbe } from './lab/print.ts';
 import { registerSaves } from './lab/saves.ts';
+import { registerServers } from './lab/servers.ts';
 
 export function register(program: Command): void {
   const lab = program
@@ -16,6 +17,7 @@ export function register(program: Command): void {
   registerLifecycle(lab);
   registerMachines(lab);
   registerSaves(lab);
+  registerServers(lab);
   lab
     .command('probe')
     .description("show what this host allows, what it doesn't, and what you can do about it")

@@ -234,6 +234,26 @@ parts:
   - slug: living-with-it
     title: Living with it
     chapters:
+      - slug: backups
+        title: Backups
+        ends: Your cluster sends a backup to another place every night.
+        pages:
+          - slug: backups-nightly
+            title: Every night
+            ends: The first backup is on the target, and kfs-status watches the next ones.
+          - slug: backups-faults
+            title: When a backup fails
+            ends: Four backups have failed, and the earlier ones are intact.
+      - slug: restoring
+        title: Restoring
+        ends: A file and three claims have come back from a backup.
+      - slug: alerts
+        title: Alerts
+        ends: You get a message when something goes bad, and when it's well again.
+        pages:
+          - slug: alerts-drills
+            title: Wait for the message
+            ends: Each fault has caused one message.
       - slug: operating
         title: Operating
         ends: You have replaced a machine and a disk, restored etcd, renewed certificates, and upgraded.

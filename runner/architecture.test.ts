@@ -159,6 +159,7 @@ test('files are replaced with base/replace-file.ts', () => {
     'base/replace-file.ts',
     'lab/checkpoints/blocks.ts', // flushes thousands of blocks together, after the machines have resumed
     'lab/keeper/keeper.ts', // renames a socket
+    'runner/cluster/backup/restore-file.ts', // renames a file that another program has written
     'runner/cluster/handover/cluster-copy.ts', // gives the plan another name
     'runner/install/boot-files.ts', // copies a set of files, and renames them when all are complete
     'runner/pki/files.ts', // links a new key instead of replacing one, and finds the drafts of a killed process

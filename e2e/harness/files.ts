@@ -10,6 +10,7 @@ const NAMED = {
     'software/os-image/stick.test.ts',
     'software/csi-rbd.test.ts',
   ],
+  living: ['e2e/living/backups.test.ts', 'e2e/living/alerts.test.ts'],
   images: ['software/image.test.ts'],
   host: [
     'runner/pki/go.test.ts',
@@ -28,6 +29,7 @@ const NAMED = {
     'software/os-image/reproducible.test.ts',
     'software/debian-files.test.ts',
     'lab/firmware.test.ts',
+    'e2e/living/restore-claim.test.ts',
   ],
   network: ['lab/pxe.test.ts', 'lab/welcome.test.ts'],
 };

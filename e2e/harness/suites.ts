@@ -16,7 +16,18 @@ import { upgradedSuite } from '../upgraded/suite.ts';
 import { VOLUME_SUITES } from '../volumes/suites.ts';
 import { browserSuite } from './browser.ts';
 import { FILES } from './files.ts';
-import { CHROMIUM, GO, POPPLER, PYFLAKES, SHELLCHECK, SSH, SUDO, UNIT } from './packages.ts';
+import {
+  CHROMIUM,
+  GO,
+  NAMESPACES,
+  POPPLER,
+  PYFLAKES,
+  SHELLCHECK,
+  SSH,
+  SUDO,
+  UNIT,
+  WORKSTATION,
+} from './packages.ts';
 import { recordSuite } from './record.ts';
 import { countCommands, type Suite, tool } from './suite.ts';
 import { unitSuite } from './unit.ts';
@@ -76,6 +87,15 @@ export const SUITES: Suite[] = [
   unitSuite(
     { name: 'images', scope: 'lab', about: 'images of containers: the same bytes give the same image' },
     FILES.images,
+  ),
+  unitSuite(
+    {
+      name: 'living',
+      scope: 'lab',
+      about: "the book's programs for backups and alerts, with restic and ntfy but without machines",
+      needs: [...NAMESPACES, ...WORKSTATION],
+    },
+    FILES.living,
   ),
   unitSuite(
     {

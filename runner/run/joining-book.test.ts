@@ -14,10 +14,15 @@ const manifest = await compileBook(CHECKOUT);
 const chapters = manifest.chapters.map(({ slug }) => slug);
 const FIRST = chapters.indexOf('one-machine/node');
 
-/** With addresses for other devices, so that the chapter on DHCP applies. */
+/** With the fields that the chapters on DHCP, backups, and alerts need. */
 function planOf(...roles: Role[][]): Plan {
   const plan = testPlan(...roles);
-  return { ...plan, network: { ...plan.network, devices: '10.0.0.100-10.0.0.200' } };
+  return {
+    ...plan,
+    network: { ...plan.network, devices: '10.0.0.100-10.0.0.200' },
+    backup: { target: 'rest:http://10.0.0.2/lab', hour: 3 },
+    alerts: { server: 'http://10.0.0.2/lab', hour: 8 },
+  };
 }
 const [one, three, four] = [planOf(ALL), planOf(ALL, ALL, ALL), planOf(ALL, ALL, ALL, WORKER)];
 const MEMBERS = ['n1', 'n2', 'n3'];

@@ -31,6 +31,8 @@ export const PAGES = {
   images: link('Move the registry to Ceph', 'one-machine/storage-database', 'move-the-registry-to-ceph'),
   volumes: link('How full are they?', 'one-machine/storage-volumes', 'how-full-are-they'),
   address: link('An address that moves', 'many-machines/scale-out-address'),
+  backups: link('Every night', 'living-with-it/backups-nightly'),
+  smart: link('Alerts', 'living-with-it/alerts', 'more-tests'),
 } satisfies Record<string, BookLink>;
 
 const log = (...units: string[]) => `sudo journalctl -e ${units.map(unit => `-u ${unit}`).join(' ')}`;
@@ -54,6 +56,8 @@ const TESTS = new Map<string, [string, BookLink]>([
   ['images', ['systemctl status var-lib-registry.mount', PAGES.images]],
   ['volumes', ['sudo df --type=ext4 --human-readable', PAGES.volumes]],
   ['claimed', ['sudo ceph df', PAGES.volumes]],
+  ['backup', [log('kfs-backup'), PAGES.backups]],
+  ['smart', ['sudo smartctl --scan', PAGES.smart]],
 ]);
 
 export const RENEW: Cure = { next: 'On the workstation, run `kfs pki renew`.', cure: PAGES.renew };

@@ -1,0 +1,139 @@
+/** The book's programs for alerts, with the real ntfy. The other machines and the mail server are stand-ins. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { builtFile } from '../../software/built-file.ts';
+import { onMachine, steps } from './machine.ts';
+
+/** Each address answers with the file of its name, and not at all without one. */
+const MACHINES = `import fs from 'node:fs'; import net from 'node:net';
+net.createServer(socket => fs.readFile(socket.localAddress, (_, word) => socket.end(word))).listen(9190, '0.0.0.0');`;
+
+const MAIL = String.raw`import fs from 'node:fs'; import tls from 'node:tls'; import { createInterface } from 'node:readline';
+tls.createServer({ key: fs.readFileSync('key'), cert: fs.readFileSync('/run/etc/kfs/alerts/server.pem') }, async socket => {
+  socket.write('220 mail\r\n');
+  let answer;
+  for await (const line of createInterface({ input: socket, crlfDelay: Infinity })) {
+    fs.appendFileSync('mail', (answer?.startsWith('334') ? atob(line).replaceAll('\0', '/') : line) + '\n');
+    if (answer === '354 go' && line !== '.') continue;
+    answer = answer?.startsWith('334') ? '235 ok' : ({ EHLO: '250-mail\r\n250 AUTH PLAIN', AUTH: '334 ', DATA: '354 go' }[line.slice(0, 4)] ?? '250 ok');
+    socket.write(answer + '\r\n');
+  }
+}).listen(465, '127.0.0.1');`;
+
+const ENV = {
+  NTFY: await builtFile('ntfy'),
+  NODE: process.execPath,
+  MACHINES,
+  MAIL,
+  KFS_ALERTS_SERVER: 'http://127.0.0.1:8090/lab',
+  KFS_ALERTS_EMAIL: '',
+  KFS_ALERTS_HOUR: '8',
+  KFS_CLUSTER: 'lab',
+  KFS_MACHINE: 'n2',
+  KFS_API_NAME: 'localhost',
+  KFS_SUBNET: '127.0.0.0/8',
+  KFS_MACHINES: 'n1 n2 n3',
+  KFS_ADDRESSES: '127.0.0.11 127.0.0.12 127.0.0.13',
+};
+
+const AWAIT = 'await() { until (: > "/dev/tcp/127.0.0.1/$1") 2> /dev/null; do sleep 0.1; done; }';
+
+/** n2 of three machines. `rounds` prints the titles of the messages that its rounds have sent. */
+const CLUSTER = `${AWAIT}
+serve() { "$NTFY" serve --config=/dev/null --cache-file=cache.db --listen-http=127.0.0.1:8090 >&2 & server=$!; await 8090; }
+serve
+"$NODE" -e "$MACHINES" & await 9190
+${steps('alerts-send', 'alerts-program', 'alerts-timer')}
+mkdir /var/lib/kfs-alerts /run/etc/kfs/{status.d,cluster.d}
+echo well | tee 127.0.0.11 > 127.0.0.13
+for test in status.d/disks status.d/backup cluster.d/ceph; do
+  echo "echo said; test ! -e /run/test/$(basename "$test")" > "/run/etc/kfs/$test.sh"
+done
+messages() { curl --silent "$KFS_ALERTS_SERVER/json?poll=1"; }
+rounds() {
+  before=$(messages | wc -l)
+  for _ in $(seq "$1"); do kfs-alerts; done
+  messages | jq -rs ".[$before:] | map(.title) | join(\\" + \\")"
+}
+rounds 1 > /dev/null
+`;
+
+const inCluster = (script: string) => onMachine(`${CLUSTER}\n${script}`, ENV);
+
+test('a fault causes one message and its end another, but a single failed round causes none', async () => {
+  const seen = await inCluster(`touch disks; rounds 1; rm disks; rounds 3
+touch disks; rounds 4; cat /var/lib/kfs-alerts/answer; messages | jq -rs '.[-1].message'
+rm disks; rounds 1; rounds 3; cat /var/lib/kfs-alerts/answer`);
+  assert.deepEqual(seen, [
+    '',
+    '',
+    'lab/n2: BAD disks',
+    'unwell',
+    'BAD disks said',
+    '',
+    'lab/n2: well again: disks',
+    'well',
+  ]);
+});
+
+test('only the reporter speaks for the cluster, and its deputy finishes what it began', async () => {
+  const seen = await inCluster(`touch ceph backup; rm 127.0.0.13; rounds 3
+echo well > 127.0.0.13; rm 127.0.0.11; rounds 3
+echo well > 127.0.0.11; rounds 3
+rm ceph backup; rounds 3`);
+  assert.deepEqual(seen, [
+    '',
+    'lab/n2: BAD backup ceph machine-n1',
+    'lab/n2: well again: machine-n1',
+    'lab/n2: well again: backup ceph',
+  ]);
+});
+
+test("a message that the server hasn't accepted is sent later", async () => {
+  const seen = await inCluster(`touch disks; kfs-alerts; kill "$server"; wait "$server" || true
+kfs-alerts || echo failed
+serve; rounds 2`);
+  assert.deepEqual(seen, ['failed', 'lab/n2: BAD disks']);
+});
+
+test('the daily message comes once, and says "all is well" only if every machine is', async () => {
+  const seen = await inCluster(`tomorrow() { echo 0 > /var/lib/kfs-alerts/day; }
+tomorrow; rounds 1
+echo 'NAMES=(n2 n3) ADDRESSES=(127.0.0.12 127.0.0.13)' > /run/etc/kfs/machines.env
+tomorrow; rounds 2
+echo unwell > 127.0.0.13; tomorrow; rounds 2; messages | jq -rs '.[-1].message'`);
+  assert.deepEqual(seen, ['', 'lab/n2: all is well', 'lab/n2: still not well', 'n3 is unwell']);
+});
+
+test('an e-mail goes out over TLS, with a login as Windows saves it', async () => {
+  const seen = await onMachine(
+    String.raw`${AWAIT}
+mkdir -p /run/etc/kfs/alerts
+openssl req -x509 -newkey rsa:2048 -noenc -subj /CN=localhost -keyout key -out /run/etc/kfs/alerts/server.pem
+printf '\xef\xbb\xbf%s\r\n' 'me:a "b" \c' > /run/etc/kfs/alerts/login
+"$NODE" -e "$MAIL" & await 465
+${steps('alerts-send')}
+grep -E '^(/me|RCPT|Subject|This)' mail`,
+    { ...ENV, KFS_ALERTS_SERVER: 'smtps://localhost:465', KFS_ALERTS_EMAIL: 'me@example.org' },
+  );
+  assert.deepEqual(seen, [
+    '/me/a "b" \\c',
+    'RCPT TO:<me@example.org>',
+    'Subject: lab/n2: a test',
+    'This machine can reach you.',
+  ]);
+});
+
+test('a disk that expects to fail is named, and one that sleeps or has no SMART is no fault', async () => {
+  const seen = await onMachine(
+    `${steps('alerts-smart')}
+stand_in smartctl 'test "$1" != --scan || exec printf "/dev/sd%s -d scsi # a disk\\n" $STATUSES; exit "$(tr -dc 0-9 <<< "$3")"'
+for statuses in '0 2 4' '0 8 20'; do STATUSES=$statuses sh -eu /run/etc/kfs/status.d/smart.sh || echo BAD; done`,
+    ENV,
+  );
+  assert.deepEqual(seen, [
+    'disks that report good health: 1',
+    'disks that report good health: 1; failing: /dev/sd8 /dev/sd20',
+    'BAD',
+  ]);
+});

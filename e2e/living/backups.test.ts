@@ -1,0 +1,205 @@
+/** The book's programs for backups, with the real restic and its server. Ceph, etcd, and the API are stand-ins. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { proposePlan } from '../../lab/spec.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+import { builtFile } from '../../software/built-file.ts';
+import { onMachine, steps } from './machine.ts';
+
+const TARGET = 'rest:http://127.0.0.1:8000/lab';
+
+const volume = (name: string, spec: object) => ({
+  metadata: { name },
+  spec: { capacity: { storage: '8Mi' }, volumeMode: 'Filesystem', ...spec },
+});
+const claim = (name: string, volumeName?: string) => ({
+  metadata: { namespace: 'home', name },
+  spec: { volumeName },
+});
+
+const ENV = {
+  RESTIC: await builtFile('restic'),
+  SERVER: await builtFile('rest-server'),
+  NODE: process.execPath,
+  CHECKOUT,
+  KFS_BACKUP_TARGET: TARGET,
+  KFS_BACKUP_HOUR: '3',
+  KFS_CLUSTER: 'lab',
+  KFS_MACHINE: 'n1',
+  KFS_API_NAME: 'localhost',
+  PLAN: `${proposePlan(1, 'uml', 'no-ssh')}backup: { target: '${TARGET}' }`,
+  VOLUMES: JSON.stringify({
+    items: [
+      volume('a', { storageClassName: 'shared', hostPath: { path: '/var/lib/shared/volumes/a' } }),
+      volume('b', {
+        storageClassName: 'block',
+        volumeMode: 'Block',
+        csi: { driver: 'rbd.csi.kfs', volumeHandle: 'volume.b' },
+      }),
+      volume('c', { nfs: {} }),
+      volume('d', { csi: { driver: 'other', volumeHandle: 'volume.b' } }),
+    ],
+  }),
+  CLAIMS: JSON.stringify({
+    items: [claim('files', 'a'), claim('raw', 'b'), claim('nas', 'c'), claim('pending')],
+  }),
+};
+
+const CLUSTER = String.raw`
+${steps('backup-restic', 'backup-tree', 'backup-unit', 'backup-status')}
+sed -i 's/remote 45/remote "$(cat \/run\/test\/limit)"/' /usr/local/sbin/kfs-backup
+echo 120 > limit
+ln -s "$RESTIC" /usr/local/bin/restic
+mkdir -p /run/etc/{ceph,kfs/restic} /var/lib/{etcd-snapshots,shared/{.snap,kfs,volumes/a/old}} images
+touch /run/etc/ceph/ceph.client.admin.keyring
+echo secret > /run/etc/kfs/restic/passphrase
+printf '\xef\xbb\xbfme:a:b c\r\n' > /run/etc/kfs/restic/login
+echo "me:{SHA}$(printf 'a:b c' | openssl sha1 -binary | base64)" > users
+echo monday | tee /var/lib/shared/{volumes/a/{day,'old/é *'},kfs/key} > images/volume.b
+
+stand_in ceph 'cd /run/test; case $3 in
+  set) printf %s "$5" > note ;;
+  dump) if test -e note; then jq -R "{\"kfs/backup\": .}" note; else echo {}; fi ;; esac'
+stand_in rbd 'cd /run/test/images; name() { basename "$1" @backup; }; case "$1 $2" in
+  "ls block") ls ;;
+  "ls --long") ls | jq -R "{image: .}" | jq -s . ;;
+  "device list") echo [] ;;
+  clone*) cp "$(name "$2")" "$(name "$3")" ;;
+  export*) cp "$(name "$3")" "$4" ;;
+  rm*) rm "$(name "$3")" ;; esac'
+stand_in mkdir '/bin/mkdir "$@"; [[ $1 != */.snap/* ]] || cp -a /var/lib/shared/* "$1"'
+stand_in rmdir 'rm -r "$1"'
+stand_in kfs-etcdctl 'test ! -e /run/test/down && { test "$3" != save || echo etcd > "$4"; }'
+stand_in etcdutl true
+stand_in curl 'test ! -e /run/test/down && case "$*" in *claims) echo "$CLAIMS" ;; *) echo "$VOLUMES" ;; esac'
+
+stop_server() { kill "$server" 2> /dev/null && wait "$server" || true; }
+serve() {
+  stop_server
+  "$SERVER" --append-only --htpasswd-file=users --path=target --listen=127.0.0.1:8000 "$@" > /dev/null 2>&1 &
+  server=$!
+  until (: > /dev/tcp/127.0.0.1/8000) 2> /dev/null; do sleep 0.1; done
+}
+hourly() { unshare --mount kfs-backup >&2 || true; }
+now() { touch /run/kfs-backup.now; hourly; }
+count() { kfs-restic snapshots --no-lock --json | jq length; }
+status() { if said=$(sh -eu /run/etc/kfs/status.d/backup.sh 2>&1); then echo "ok $said"; else echo "BAD $said"; fi; }
+renote() { jq -cj "$1" note > note.new; mv note.new note; }
+serve
+kfs-restic init >&2
+`;
+
+const inCluster = (script: string) => onMachine(`${CLUSTER}\n${script}`, ENV);
+
+const WELL = 'ok 0 MiB, 0 hours old';
+
+test('a backup is taken once a day, by one machine, and has everything but the unsealed keys', async () => {
+  const seen = await inCluster(`status
+mkdir /var/lib/shared/backup; flock /var/lib/shared/backup/lock kfs-backup; count
+hourly; count; status
+renote '.time = (now | floor)'; hourly; count
+renote '.time -= 86400'; hourly; count
+kfs-restic ls latest --json | jq -r 'select(.type == "file").path'
+ls images /var/lib/shared/.snap | xargs`);
+  assert.deepEqual(seen, [
+    'BAD there is no backup yet',
+    ...['0', '1', WELL, '1', '2'],
+    '/block/volume.b',
+    '/claims.json',
+    '/etcd.db',
+    '/shared/backup/claims.json',
+    '/shared/backup/lock',
+    '/shared/volumes/a/day',
+    '/shared/volumes/a/old/é *',
+    '/var/lib/shared/.snap: images: volume.b',
+  ]);
+});
+
+test('each fault of the target is named, spoils nothing, and is made up for in the next hour', async () => {
+  const seen = await inCluster(`now
+echo wrong > /run/etc/kfs/restic/passphrase; now; status
+echo secret > /run/etc/kfs/restic/passphrase
+echo 15 > limit; serve --max-size=1; now 2> log; tail -n 1 log; status
+echo 1 > limit; stop_server; now; status
+echo 120 > limit; serve; hourly; status; count
+kfs-restic check --read-data | tail -n 1`);
+  assert.deepEqual(seen, [
+    'BAD the last attempt failed: the passphrase is wrong (n1)',
+    'backup failed: the target is full',
+    'BAD the last attempt failed: the target is full (n1)',
+    "BAD the last attempt failed: the target doesn't answer, or refuses the login (n1)",
+    WELL,
+    '2',
+    'no errors were found',
+  ]);
+});
+
+test('without etcd and the API, the volumes are still saved, and the status says what is missing', async () => {
+  const seen = await inCluster(`now
+touch down; echo tuesday > images/volume.b; echo older > /var/lib/etcd-snapshots/etcd-1.db
+now; status
+kfs-restic dump latest /block/volume.b; kfs-restic dump latest /etcd.db
+kfs-restic dump latest /claims.json | jq length`);
+  assert.deepEqual(seen, [
+    "BAD the last attempt failed: the backup lacks: today's state of etcd,today's list of claims (n1)",
+    ...['tuesday', 'older', '4'],
+  ]);
+});
+
+test('the status reports a backup that was cut off, is old, or has shrunk', async () => {
+  const seen = await inCluster(`echo -n {} > note
+renote '{ time: now, bytes: 1, running: "n1" }'; status
+echo activating > unit-state; status
+renote '{ time: (now - 37 * 3600), bytes: 1 }'; status
+renote '{ time: now, bytes: 4194304, before: 9437184 }'; status`);
+  assert.deepEqual(seen, [
+    'BAD the last attempt was cut off',
+    WELL,
+    'BAD the last backup is 37 hours old',
+    'BAD the backup has shrunk from 9 MiB to 4 MiB',
+  ]);
+});
+
+test('kfs lists the claims of a backup, restores files, and overwrites nothing', async () => {
+  const seen = await inCluster(`now; echo tuesday > /var/lib/shared/volumes/a/day; now
+mkdir -p state/bin; echo "$PLAN" > state/cluster.yaml; ln -s /usr/bin/env state/bin/backup-machine
+kfs() { "$NODE" "$CHECKOUT/runner/cli/main.ts" --state state "$@"; }
+refused() { kfs --json "$@" | jq -r '.error.message | gsub("[0-9a-f]{8}"; "ID")'; }
+kfs backup claims | tail -n +2
+kfs restore file home/files day --dry-run >&2; test ! -e day
+kfs restore file home/files day >&2; cat day
+refused restore file home/files day
+kfs restore file home/files /day --to first --from "$(kfs --json backup list | jq -r '.[0].id')" >&2; cat first
+kfs restore file home/files old/ >&2; tar -xOf old.tar 'é *'
+refused restore file home/files ../../../etcd.db
+refused restore claim home/nas
+refused restore claim files`);
+  assert.deepEqual(seen, [
+    'CLAIM       CLASS   SIZE  SAVED',
+    'home/files  shared  8Mi   yes',
+    'home/nas    none    8Mi   NO',
+    'home/raw    block   8Mi   yes',
+    'none (d)    none    8Mi   NO',
+    'tuesday',
+    '/run/test/day exists already',
+    'monday',
+    'monday',
+    'home/files has no file or directory ../../../etcd.db in the backup ID',
+    "home/nas isn't in the backup, because its class is neither block nor shared",
+    'the backup ID has no claim files',
+  ]);
+});
+
+test('a restored volume has the modes of the old one, and a path that the backup lacks is refused', async () => {
+  const seen = await inCluster(`${steps('restore-volume-command')}
+chmod 2750 /var/lib/shared/volumes/a; now; mkdir new
+kfs-restore-volume latest /shared/volumes/a "$PWD/new" Filesystem >&2
+stat -c %a new; cat new/day
+kfs-restore-volume latest /shared/volumes/b "$PWD/new" Filesystem 2>&1 || echo refused`);
+  assert.deepEqual(seen, [
+    '2750',
+    'monday',
+    'the backup latest lacks /shared/volumes/b. Try an older one',
+    'refused',
+  ]);
+});

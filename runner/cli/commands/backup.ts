@@ -1,0 +1,90 @@
+/** `kfs backup`: lists, starts, and checks the cluster's backups. */
+import type { Command } from 'commander';
+import { KfsError } from '../../../base/errors.ts';
+import { chooseBackup, listBackups, volumesIn } from '../../cluster/backup/catalog.ts';
+import { type Command as Program, restic } from '../../cluster/backup/programs.ts';
+import { printResult } from '../terminal/result.ts';
+import { DRY_RUN, FROM, nameOf, openSession, timeOf } from './backup/session.ts';
+
+const HELP = `
+These commands use the programs that the chapter Backups installs. For the
+backup of your keys, see kfs pki backup.`;
+
+export function register(program: Command): void {
+  const backup = program
+    .command('backup')
+    .description("list, start, and check the cluster's backups")
+    .addHelpText('after', HELP);
+  backup
+    .command('list', { isDefault: true })
+    .description('list the backups, the oldest first')
+    .action((_flags: object, command: Command) => list(command));
+  backup
+    .command('claims')
+    .description('list the claims in a backup, and those that it lacks')
+    .option(...FROM)
+    .action((flags: { from?: string }, command: Command) => claims(command, flags.from));
+  backup
+    .command('now')
+    .description('take a backup (after Ctrl-C, the machine goes on with it)')
+    .option(...DRY_RUN)
+    .action((flags: { dryRun?: boolean }, command: Command) =>
+      run(command, flags, ['backup-machine', 'kfs-backup-now'], {
+        what: 'the backup has failed',
+        next: 'correct what the lines above say, then run the same command again',
+      }),
+    );
+  backup
+    .command('check')
+    .description('test the repository, and read a twentieth of its data back')
+    .option('--all', 'read all data back')
+    .option(...DRY_RUN)
+    .action((flags: { all?: boolean; dryRun?: boolean }, command: Command) =>
+      run(command, flags, restic('check', '--no-lock', flags.all ? '--read-data' : '--read-data-subset=5%'), {
+        what: "the repository hasn't passed the test",
+        next: "delete nothing on the target, and follow restic's advice above",
+      }),
+    );
+}
+
+async function list(command: Command): Promise<void> {
+  const { context, programs } = openSession(command);
+  const backups = await listBackups(programs);
+  const rows = backups.map(one => [one.id, timeOf(one), mebibytes(one.bytes), mebibytes(one.added)]);
+  const text =
+    rows.length > 0
+      ? table([['ID', 'TIME', 'SIZE', 'NEW'], ...rows])
+      : 'there is no backup yet. Take one: kfs backup now';
+  printResult(context, backups, text);
+}
+
+async function claims(command: Command, from: string | undefined): Promise<void> {
+  const { context, programs } = openSession(command);
+  const backup = await chooseBackup(programs, from);
+  const volumes = await volumesIn(programs, backup);
+  const rows = volumes
+    .map(one => [one.claim ?? `none (${one.volume})`, one.class || 'none', one.size, one.path ? 'yes' : 'NO'])
+    .sort();
+  const text = `${nameOf(backup)}\n${table([['CLAIM', 'CLASS', 'SIZE', 'SAVED'], ...rows])}`;
+  printResult(context, { backup, volumes }, text);
+}
+
+async function run(
+  command: Command,
+  { dryRun = false }: { dryRun?: boolean },
+  program: Program,
+  { what, next }: { what: string; next: string },
+): Promise<void> {
+  const { context, programs } = openSession(command);
+  programs.locate(program);
+  if (!dryRun) await programs.run(program, new KfsError('step-failed', what, { next }));
+  printResult(context, { dryRun, command: program }, dryRun ? `would run: ${program.join(' ')}` : '');
+}
+
+const mebibytes = (bytes: number): string => `${Math.ceil(bytes / 2 ** 20).toLocaleString('en')} MiB`;
+
+function table(rows: string[][]): string {
+  const width = (column: number) => Math.max(...rows.map(row => row[column]!.length));
+  const line = (row: string[]) => row.map((cell, column) => cell.padEnd(width(column))).join('  ');
+  return rows.map(row => line(row).trimEnd()).join('\n');
+}

@@ -1,0 +1,91 @@
+/** `kfs restore`: brings a file or a claim back from a backup. */
+import { type Command, InvalidArgumentError } from 'commander';
+import { KfsError } from '../../../base/errors.ts';
+import { chooseBackup, findClaim } from '../../cluster/backup/catalog.ts';
+import type { Command as Program } from '../../cluster/backup/programs.ts';
+import { planFileRestore, restoreFile } from '../../cluster/backup/restore-file.ts';
+import { printResult } from '../terminal/result.ts';
+import { DRY_RUN, FROM, nameOf, openSession } from './backup/session.ts';
+
+const HELP = `
+If a command is interrupted, run it again.
+
+  kfs restore file photos/library 2026/beach.jpg
+  kfs restore claim photos/library              as photos/library-restored
+  kfs restore claim photos/library --replace    stop the application first`;
+
+interface Flags {
+  from?: string;
+  dryRun?: boolean;
+}
+
+export function register(program: Command): void {
+  const restore = program
+    .command('restore')
+    .description('bring a file or a claim back from a backup')
+    .addHelpText('after', HELP);
+  restore
+    .command('file')
+    .description('copy a file of a claim to this computer, or a directory as a tar archive')
+    .argument('<claim>', 'NAMESPACE/CLAIM')
+    .argument('<path>', 'from the top of the volume')
+    .option('--to <path>', 'a new file, or a directory', '.')
+    .option(...FROM)
+    .option(...DRY_RUN)
+    .action(file);
+  restore
+    .command('claim')
+    .description('restore a claim into a new volume, as CLAIM-restored')
+    .argument('<claim>', 'NAMESPACE/CLAIM')
+    .option('--replace', 'under its own name; the present volume stays, without a claim')
+    .option('--size <size>', 'of the new volume, such as 2Gi (default: as in the backup)', quantity)
+    .option(...FROM)
+    .option(...DRY_RUN)
+    .action(claim);
+}
+
+function quantity(text: string): string {
+  if (/^[1-9]\d*(\.\d+)?[MGT]i?$/.test(text)) return text;
+  throw new InvalidArgumentError('Write a size as Kubernetes does, such as 500Mi or 2Gi.');
+}
+
+async function file(name: string, path: string, flags: Flags & { to: string }, command: Command) {
+  const { context, programs } = openSession(command);
+  const { dryRun = false } = flags;
+  const backup = await chooseBackup(programs, flags.from);
+  const plan = await planFileRestore(
+    programs,
+    backup,
+    await findClaim(programs, backup, name),
+    path,
+    flags.to,
+  );
+  if (!dryRun) await restoreFile(programs, plan);
+  printResult(
+    context,
+    { dryRun, ...plan },
+    `${dryRun ? 'would write' : 'wrote'} ${plan.to} from ${nameOf(backup)}`,
+  );
+}
+
+async function claim(name: string, flags: Flags & { replace?: boolean; size?: string }, command: Command) {
+  const { context, programs } = openSession(command);
+  const { dryRun = false } = flags;
+  const backup = await chooseBackup(programs, flags.from);
+  await findClaim(programs, backup, name);
+  const to = flags.replace ? name : `${name}-restored`;
+  const program: Program = [
+    'restore-claim',
+    backup.id,
+    name,
+    to.split('/')[1]!,
+    ...(flags.size ? [flags.size] : []),
+  ];
+  programs.locate(program);
+  const failure = new KfsError('step-failed', `${name} isn't restored`, {
+    next: `correct what the lines above say, then run the same command with --from ${backup.id}`,
+  });
+  if (!dryRun) await programs.run(program, failure);
+  const text = `${dryRun ? 'would restore' : 'restored'} ${name} as ${to} from ${nameOf(backup)}`;
+  printResult(context, { dryRun, backup, claim: name, to }, text);
+}

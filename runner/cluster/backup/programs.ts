@@ -1,0 +1,106 @@
+/** Runs the programs for backups that the book's steps have installed on the workstation. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { KfsError } from '../../../base/errors.ts';
+import { environmentFor } from '../../plan/environment.ts';
+import { loadPlan } from '../../plan/load.ts';
+import { BOOK_FOLDER, type StatePaths } from '../../state.ts';
+
+const INSTALLED_BY = {
+  'backup-machine': 'living-with-it/backups',
+  'restore-claim': 'living-with-it/restoring',
+};
+
+export type Command = [program: keyof typeof INSTALLED_BY, ...words: string[]];
+
+export interface Output {
+  /** Receives each line of both streams. */
+  tell(line: string): void;
+  signal?: AbortSignal;
+}
+
+/** The status of ssh, and of `backup-machine`, without a connection. */
+const NO_CONNECTION = 255;
+
+/** restic would try an unreachable target for a quarter of an hour. */
+const QUESTION_LIMIT_S = 120;
+const TIMED_OUT = 124;
+
+export const restic = (...words: string[]): Command => ['backup-machine', 'kfs-restic', ...words];
+
+export class BackupPrograms {
+  readonly #paths: StatePaths;
+  readonly #env: Record<string, string>;
+  readonly #output: Output;
+
+  constructor(paths: StatePaths, output: Output) {
+    const plan = loadPlan(paths.plan);
+    if (!plan.backup)
+      throw new KfsError('refused', 'the plan names no target for backups', {
+        next: 'follow the chapter Backups; in the lab, begin with: kfs lab backups',
+      });
+    this.#paths = paths;
+    this.#env = environmentFor(plan, paths, 'workstation', { checkout: BOOK_FOLDER });
+    this.#output = output;
+  }
+
+  /** Throws unless the command's step has run. */
+  locate([program]: Command): string {
+    const file = join(this.#paths.bin, program);
+    if (existsSync(file)) return file;
+    throw new KfsError('needs-unproven', `the book hasn't installed ${program} yet`, {
+      next: `kfs run ${INSTALLED_BY[program]}`,
+    });
+  }
+
+  /** Tells what the command prints. With `into`, its standard output goes to that file instead. */
+  async run(command: Command, failure: KfsError, into?: string): Promise<void> {
+    const { tell } = this.#output;
+    const told = function* (line: unknown) {
+      tell(String(line));
+      yield line;
+    };
+    const ended = await execa(this.locate(command), command.slice(1), {
+      ...this.#options(),
+      stdout: into ? { file: into } : told,
+      stderr: told,
+      buffer: false,
+    });
+    this.#assertSuccess(ended, failure);
+  }
+
+  /** What a quick command of restic prints. It takes no lock, so it also works while the target is full. */
+  async ask(...words: string[]): Promise<string> {
+    const command: Command = ['backup-machine', 'timeout', String(QUESTION_LIMIT_S), 'kfs-restic'];
+    const ended = await execa(
+      this.locate(command),
+      [...command.slice(1), '--no-lock', ...words],
+      this.#options(),
+    );
+    const why = ended.exitCode === TIMED_OUT ? "the target doesn't answer" : ended.stderr.trim();
+    const next = 'see the state of the backups: kfs health';
+    this.#assertSuccess(ended, new KfsError('step-failed', `can't read the backups: ${why}`, { next }));
+    return ended.stdout;
+  }
+
+  #options() {
+    const { signal } = this.#output;
+    return {
+      env: this.#env,
+      stdin: 'ignore',
+      reject: false,
+      ...(signal && { cancelSignal: signal }),
+    } as const;
+  }
+
+  #assertSuccess(ended: { failed: boolean; exitCode?: number | undefined }, failure: KfsError): void {
+    if (!ended.failed) return;
+    if (this.#output.signal?.aborted)
+      throw new KfsError('interrupted', 'you stopped the command', { next: 'to go on, run it again' });
+    if (ended.exitCode !== NO_CONNECTION) throw failure;
+    throw new KfsError('machine-unreachable', 'no machine that takes backups answers', {
+      next: 'see which machines are up: kfs health',
+    });
+  }
+}

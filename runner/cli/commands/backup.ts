@@ -4,6 +4,7 @@ import { KfsError } from '../../../base/errors.ts';
 import { chooseBackup, listBackups, volumesIn } from '../../cluster/backup/catalog.ts';
 import { type Command as Program, restic } from '../../cluster/backup/programs.ts';
 import { printResult } from '../terminal/result.ts';
+import { table } from '../terminal/table.ts';
 import { DRY_RUN, FROM, nameOf, openSession, timeOf } from './backup/session.ts';
 
 const HELP = `
@@ -53,7 +54,7 @@ async function list(command: Command): Promise<void> {
   const rows = backups.map(one => [one.id, timeOf(one), mebibytes(one.bytes), mebibytes(one.added)]);
   const text =
     rows.length > 0
-      ? table([['ID', 'TIME', 'SIZE', 'NEW'], ...rows])
+      ? table([['ID', 'TIME', 'SIZE', 'NEW'], ...rows]).trimEnd()
       : 'there is no backup yet. Take one: kfs backup now';
   printResult(context, backups, text);
 }
@@ -65,7 +66,7 @@ async function claims(command: Command, from: string | undefined): Promise<void>
   const rows = volumes
     .map(one => [one.claim ?? `none (${one.volume})`, one.class || 'none', one.size, one.path ? 'yes' : 'NO'])
     .sort();
-  const text = `${nameOf(backup)}\n${table([['CLAIM', 'CLASS', 'SIZE', 'SAVED'], ...rows])}`;
+  const text = `${nameOf(backup)}\n${table([['CLAIM', 'CLASS', 'SIZE', 'SAVED'], ...rows]).trimEnd()}`;
   printResult(context, { backup, volumes }, text);
 }
 
@@ -82,9 +83,3 @@ async function run(
 }
 
 const mebibytes = (bytes: number): string => `${Math.ceil(bytes / 2 ** 20).toLocaleString('en')} MiB`;
-
-function table(rows: string[][]): string {
-  const width = (column: number) => Math.max(...rows.map(row => row[column]!.length));
-  const line = (row: string[]) => row.map((cell, column) => cell.padEnd(width(column))).join('  ');
-  return rows.map(row => line(row).trimEnd()).join('\n');
-}

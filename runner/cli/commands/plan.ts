@@ -16,6 +16,7 @@ import { planJsonSchema } from '../../plan/schema.ts';
 import { VARIABLES } from '../../plan/variables.ts';
 import { BOOK_FOLDER } from '../../state.ts';
 import { globals, paint } from '../context.ts';
+import { table } from '../terminal/table.ts';
 import { registerAdd } from './plan/add.ts';
 import { registerInit } from './plan/init.ts';
 import { registerRemove } from './plan/remove.ts';
@@ -93,20 +94,6 @@ function glance(plan: Plan): string {
 }
 
 const MACHINE_HEAD = ['machine', 'address', 'MAC', 'roles', 'system disk', 'data disks', 'power'];
-
-/** Columns as wide as their widest cell; colours take no width. */
-function table(rows: string[][]): string {
-  const width = (text: string) => text.replace(COLOURS, '').length;
-  const widths = rows[0]?.map((_, column) => Math.max(...rows.map(row => width(row[column] ?? '')))) ?? [];
-  const line = (row: string[]) =>
-    row
-      .map((cell, column) => cell + ' '.repeat((widths[column] ?? 0) - width(cell)))
-      .join('  ')
-      .trimEnd();
-  return rows.map(row => `${line(row)}\n`).join('');
-}
-
-const COLOURS = new RegExp(`${String.fromCharCode(27)}\\[[0-9;]*m`, 'g');
 
 function registerCheck(parent: Command): void {
   parent

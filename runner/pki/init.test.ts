@@ -6,6 +6,7 @@ import { after, test } from 'node:test';
 import { KfsError } from '../../base/errors.ts';
 import { filesBelow } from './files.ts';
 import { init } from './init.ts';
+import { inventory } from './inventory.ts';
 import { cleanUp, emptyState, fullState, lab, machine, picture } from './testing/lab.ts';
 
 after(cleanUp);
@@ -105,6 +106,15 @@ test('a changed address is certified anew, with the old key, and nothing else is
     ([file]) => !expected.some(name => file === `machines/n1/${name}.crt`),
   );
   for (const [file, content] of kept) assert.equal(content, before[file], file);
+});
+
+test('renewing all spares the authorities, and lasts a year from the clock of a lab that is ahead', () => {
+  const state = fullState();
+  const renewed = changed(init(lab(), state, { due: true, all: true, later: 400 }));
+  assert.equal(renewed.length, 16);
+  assert.deepEqual(init(lab(), state, { due: true, now: years(1.3) }), []);
+  for (const { file, daysLeft } of inventory(state.pki))
+    if (renewed.includes(file)) assert.equal(daysLeft, 764, file);
 });
 
 test('renewing touches what has less than a third of its life left, and keeps every key', () => {

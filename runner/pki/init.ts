@@ -22,6 +22,10 @@ export interface Options {
   machine?: string;
   /** Also issue again what has less than a third of its life left. */
   due?: boolean;
+  /** Also issue again every certificate that is no authority. */
+  all?: boolean;
+  /** Days by which the machines' clocks are ahead, as in a lab. New certificates last so much longer. */
+  later?: number;
   now?: Date;
 }
 
@@ -35,6 +39,8 @@ export interface Change {
 interface Work {
   pki: string;
   due: boolean;
+  all: boolean;
+  later: number;
   now: Date;
   changes: Change[];
 }
@@ -42,8 +48,8 @@ interface Work {
 //#region init
 export function init(plan: Plan, paths: StatePaths, options: Options = {}): Change[] {
   assertCertifiable(plan);
-  const { parts = PARTS, machine, due = false, now = new Date() } = options;
-  const work: Work = { pki: paths.pki, due, now, changes: tidy(paths.pki) };
+  const { parts = PARTS, machine, due = false, all = false, later = 0, now = new Date() } = options;
+  const work: Work = { pki: paths.pki, due, all, later, now, changes: tidy(paths.pki) };
   for (const entry of catalogue(plan)) {
     if (parts.includes(entry.part) && (!machine || entry.machine === machine)) make(work, entry);
   }
@@ -67,7 +73,7 @@ function makeCertificate(work: Work, entry: Certificate): void {
   const why = reasonToIssue(work, entry, old, publicKey, issuer);
   if (!why) return;
   const key = signingKey(work, itself ? (entry.keyOf ?? entry.file) : entry.issuer, entry, why);
-  const stamp = newStamp(entry, work.now, issuer);
+  const stamp = newStamp({ ...entry, days: entry.days + work.later }, work.now, issuer);
   write(work, `${entry.file}.crt`, issue(entry, publicKey, { certificate: issuer, key }, stamp), why);
 }
 
@@ -80,6 +86,7 @@ function reasonToIssue(
 ) {
   if (old === undefined) return 'made';
   if (!isAsPlanned(old, entry, key, issuer)) return 'replaced because it differs from the plan';
+  if (work.all && !entry.authority) return 'renewed';
   const { notBefore, notAfter } = validity(old);
   return work.due && isDue(notBefore, notAfter, work.now) ? 'replaced because it expires soon' : undefined;
 }

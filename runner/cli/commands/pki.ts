@@ -47,11 +47,12 @@ function registerMaking(pki: Command): void {
     'renew',
     'like init, and also replace certificates that have less than a third of their lifetime left (the keys stay)',
     true,
-  );
+  ).option('--all', 'also replace the other certificates, except those of authorities');
 }
 
 interface MakeFlags {
   machine?: string;
+  all?: boolean;
 }
 
 async function make(command: Command, parts: string[], flags: MakeFlags, due: boolean): Promise<void> {
@@ -59,7 +60,8 @@ async function make(command: Command, parts: string[], flags: MakeFlags, due: bo
   const { paths, json } = context;
   assertHere(paths.journal);
   const plan = loadPlan(paths.plan);
-  const options: Options = { due };
+  const options: Options = { due, all: flags.all ?? false };
+  if (due) options.later = await (await import('../../lab/clock.ts')).daysAhead(paths, plan);
   if (parts.length > 0) options.parts = parts.map(knownPart);
   if (flags.machine !== undefined)
     options.machine = known(

@@ -275,12 +275,12 @@ export class Lab {
   }
 
   /** Empties the disks of a machine that is off: as from the factory. */
-  async wipe(name: string): Promise<void> {
+  async wipe(name: string, { dataOnly = false } = {}): Promise<void> {
     await this.spec();
-    await this.withDisks(() => this.empty(name));
+    await this.withDisks(() => this.empty(name, dataOnly));
   }
 
-  private async empty(name: string): Promise<void> {
+  private async empty(name: string, dataOnly: boolean): Promise<void> {
     await this.clearUp();
     const { plan, settings } = await this.spec();
     const machine = plan.machines.find(candidate => candidate.name === name);
@@ -289,7 +289,7 @@ export class Lab {
     const on = status.up && status.machines.some(other => other.name === name && other.power !== 'off');
     if (on) throw new KfsError('refused', `${name} is on`, { next: `kfs lab power ${name} off` });
     const files = machinePaths(this.paths, name);
-    for (let index = 0; index <= machine.data.length; index++) {
+    for (let index = dataOnly ? 1 : 0; index <= machine.data.length; index++) {
       await blank(files.disk(index), (index === 0 ? settings.disk : settings.data) * 2 ** 30);
     }
   }

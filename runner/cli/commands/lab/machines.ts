@@ -87,7 +87,10 @@ export function registerMachines(lab: Command): void {
   lab
     .command('wipe <name>')
     .description('empty the disks of a machine that is off')
-    .action(async (name: string, _options, command: Command) => change(command, lab => lab.wipe(name)));
+    .option('--data-only', 'leave the system disk as it is')
+    .action(async (name: string, flags: { dataOnly?: boolean }, command: Command) =>
+      change(command, lab => lab.wipe(name, flags)),
+    );
 }
 
 /** With `--json`, the result of a change to a machine is the lab's status. */

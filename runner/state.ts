@@ -54,6 +54,12 @@ export interface StatePaths {
   os: string;
   /** Who may be installed over the network, and how far each machine has come. */
   install: string;
+  /** How far each unfinished procedure has come. */
+  procedures: string;
+  /** What the steps of a restore share: the backup's id, and the chosen snapshot of etcd. */
+  restoring: string;
+  /** The state directory of a rehearsal. */
+  rehearsal: string;
 }
 
 /** A book, and the state directory of a cluster that is built with it. */
@@ -86,5 +92,8 @@ export function statePaths(dir: string): StatePaths {
     lab: at('lab'),
     os: at('os'),
     install: at('os', 'install'),
+    procedures: at('procedures'),
+    restoring: at('restoring'),
+    rehearsal: at('rehearsal'),
   };
 }

@@ -48,7 +48,8 @@ export function noticeWords(step: Step, page: { several: boolean }): string[] {
     ...(step.turn !== undefined && !step.installs && !isSingle
       ? [several ? 'One machine after the other.' : 'With several machines, one after the other.']
       : []),
-    ...(step.drill && step.kind === 'event'
+    ...(step.asked ? ['Runs only if you name it, or with the command on this page.'] : []),
+    ...(step.drill && step.kind === 'event' && !step.asked
       ? ['A drill: on real machines, it runs only if you ask for it.']
       : []),
     ...(step.either ? ['There are several ways, and one is enough.'] : []),

@@ -46,6 +46,7 @@ export const FORMS: Record<string, { form: Form; kinds: readonly StepKind[] }> =
   lesson: { form: 'flag', kinds: ['event', 'show'] },
   example: { form: 'flag', kinds: KINDS },
   migrates: { form: 'flag', kinds: ['event'] },
+  asked: { form: 'flag', kinds: ['event'] },
   allmachines: { form: 'flag', kinds: ['gate'] },
   byhand: { form: 'flag', kinds: ['step'] },
 };

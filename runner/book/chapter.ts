@@ -97,6 +97,7 @@ function toStep(read: ReadFence, at: Pick<Step, 'chapter' | 'page'>, check: Chec
     ...(read.values.has('drill') ? { drill: true } : {}),
     ...(read.values.has('lesson') ? { lesson: true } : {}),
     ...(read.values.has('example') ? { example: true } : {}),
+    ...(read.values.has('asked') ? { asked: true } : {}),
     ...(read.values.has('migrates') ? { migrates: true } : {}),
     ...(read.values.has('allmachines') ? { allMachines: true } : {}),
     ...(read.values.has('byhand') ? { byHand: true } : {}),

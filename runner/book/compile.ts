@@ -11,6 +11,7 @@ import { healthTestsIn } from './health.ts';
 import { hooksOf } from './hooks.ts';
 import type { Chapter, Manifest, Page } from './manifest.ts';
 import { type Outline, type OutlineChapter, outlineFromFiles, outlineFromYaml } from './outline.ts';
+import { proceduresOf } from './procedures.ts';
 import { crossFindings } from './rules/cross.ts';
 
 export { findStep, stepById } from './order.ts';
@@ -99,6 +100,7 @@ function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
     ),
     steps,
     hooks: hooksOf(outline.hooks, steps),
+    ...(outline.procedures && { procedures: proceduresOf(outline.procedures, steps) }),
     ...(outline.retired && { retired: outline.retired }),
     health: healthTestsIn(compiled),
     digest: digest.digest('hex'),

@@ -13,6 +13,7 @@ import { hookFindings } from './hooks.ts';
 import { placeNotes } from './notes.ts';
 import { pagesOf } from './outline.ts';
 import { isRead } from './parse.ts';
+import { procedureFindings } from './procedures.ts';
 import { blackBox } from './rules/black-box.ts';
 import { crlf } from './rules/crlf.ts';
 import { drillFindings } from './rules/drills.ts';
@@ -90,6 +91,7 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
       ...turnFindings(book.manifest),
       ...drillFindings(book.manifest),
       ...hookFindings(book.outline.hooks, book.manifest.hooks),
+      ...procedureFindings(book.outline.procedures, book.manifest.steps),
     ]),
     notices: linted.flatMap(({ notice }) => notice ?? []),
     chapters: book.manifest.chapters.length,

@@ -74,6 +74,8 @@ export interface Step {
   example?: boolean;
   /** Undoes what an earlier edition did. A machine that joins doesn't need it, and a run of stale steps includes it. */
   migrates?: boolean;
+  /** Runs only by its own name, or in a procedure. Otherwise it counts as skipped. */
+  asked?: boolean;
   /** A gate that passes only when every machine of the plan is there. */
   allMachines?: boolean;
   /** Prepares what a person does next (a step with `hands`); nothing else stands on it. */
@@ -126,6 +128,10 @@ export interface Hooks {
   remove?: string;
   /** Removes the examples. It has an alternative that keeps them. */
   examples?: string;
+  /** Begins to rebuild a cluster from a backup. Afterwards, the examples and the page of `seal` are skipped. */
+  rebuild?: string;
+  /** Writes the first backup of the keys. */
+  seal?: string;
 }
 
 /** Tells whether services on which other machines depend are well. It passes on a machine that doesn't run them yet. */
@@ -140,6 +146,8 @@ export interface Manifest {
   /** All steps, in reading order of the book. */
   steps: Step[];
   hooks: Hooks;
+  /** The steps that a command runs, in its own order. */
+  procedures?: Record<string, string[]>;
   /** The ids of earlier editions' steps, each with the step that replaces it. */
   retired?: Record<string, string>;
   health: HealthTest[];

@@ -28,6 +28,7 @@ export interface Outline {
   /** Files that are pages of the site but no chapters: the start page, 404 and, with a book.yaml, all at the root. */
   pages: string[];
   hooks?: WrittenHooks;
+  procedures?: WrittenHooks;
   retired?: Record<string, string>;
   repository?: Repository;
   findings: Finding[];
@@ -41,6 +42,7 @@ interface Written {
   title?: string;
   repository?: unknown;
   hooks?: WrittenHooks['steps'];
+  procedures?: WrittenHooks['steps'];
   retired?: Record<string, string>;
   parts?: (WrittenPage & { numbered?: boolean; chapters?: (WrittenPage & { pages?: WrittenPage[] })[] })[];
 }
@@ -73,6 +75,7 @@ export function outlineFromYaml(yaml: string, file: string, files: readonly stri
     title: written.title ?? '',
     ...(written.retired && { retired: written.retired }),
     ...(written.hooks && { hooks: { steps: written.hooks, place: placeOf('hooks') } }),
+    ...(written.procedures && { procedures: { steps: written.procedures, place: placeOf('procedures') } }),
     ...(repository && { repository }),
     parts,
     pages: others.filter(path => !path.includes('/')),

@@ -30,6 +30,8 @@ export interface Sources {
 
 export const ONLY_IN_LAB = "this drill can't be done on a real machine";
 const WITHOUT_EXAMPLES = 'you have removed the examples';
+const REBUILT = 'this cluster comes from a backup';
+const ONLY_ASKED = 'it runs only by its name, or by the command on its page';
 
 /** Derives lazily and remembers; make a new one after each event. */
 export class Cells {
@@ -62,18 +64,32 @@ export class Cells {
 
   /** Why the step is left out everywhere; undefined if it isn't. */
   skipped(step: Step): string | undefined {
-    if (this.#sources.book.skips(step)) return ONLY_IN_LAB;
-    return step.example && this.#areExamplesRemoved() ? WITHOUT_EXAMPLES : undefined;
+    return this.barred(step) ?? (step.asked ? ONLY_ASKED : undefined);
   }
 
-  /** Of the step that removes them and its alternative, the one that ran last counts. */
-  #areExamplesRemoved(): boolean {
+  /** Why the step doesn't run even if it's named. */
+  barred(step: Step): string | undefined {
     const { book } = this.#sources;
-    const removal = book.step(book.manifest.hooks.examples ?? '');
-    if (!removal) return false;
-    const ranAt = ({ id }: Step) =>
-      this.folded({ step: id, subject: 'workstation' }).versions.findLast(({ ran }) => ran)?.seq ?? -1;
-    return ranAt(removal) >= Math.max(0, ...book.alternatives(removal).map(ranAt));
+    if (book.skips(step)) return ONLY_IN_LAB;
+    if (step.example) return this.#whyNoExamples();
+    const { seal = '', rebuild } = book.manifest.hooks;
+    return step.page === book.step(seal)?.page && this.#ranAt(rebuild) >= 0 ? REBUILT : undefined;
+  }
+
+  /** Of a rebuild, the step that removes them, and its alternative, the one that ran last counts. */
+  #whyNoExamples(): string | undefined {
+    const { book } = this.#sources;
+    const { examples = '', rebuild } = book.manifest.hooks;
+    const removal = book.step(examples);
+    if (!removal) return undefined;
+    const chosen = Math.max(0, ...book.alternatives(removal).map(({ id }) => this.#ranAt(id)));
+    if (this.#ranAt(rebuild) >= chosen) return REBUILT;
+    return this.#ranAt(examples) >= chosen ? WITHOUT_EXAMPLES : undefined;
+  }
+
+  /** The journal's position at which a step on the workstation last ran, or -1. */
+  #ranAt(step = ''): number {
+    return this.folded({ step, subject: 'workstation' }).versions.findLast(({ ran }) => ran)?.seq ?? -1;
   }
 
   /** The present values of the variables that a step uses. */

@@ -35,7 +35,7 @@ const STOPPED: Verdict = { outcome: 'stopped', reason: 'you stopped the step' };
 /** A new run, from its beginning. */
 export async function work(core: Core, active: ActiveRun, asked: Asked): Promise<Verdict> {
   const { step, fields } = active;
-  const skipped = core.cells().skipped(step);
+  const skipped = core.cells().barred(step);
   if (skipped) return { outcome: 'refused', reason: skipped };
   if (step.kind === 'gate') return gate(core, active);
   if (fields.mode === 'check') return recheck(core, active);

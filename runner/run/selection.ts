@@ -16,10 +16,11 @@ export interface Planned {
 
 /** Throws step-unknown for a name that the book does not have. */
 export function expand(book: Book, cells: Cells, selection: Selection): Planned[] {
-  const steps = chosenSteps(book.manifest, selection).filter(
-    step => !cells.skipped(step) && !isUnaskedDrill(step, book.plan, selection),
-  );
   const named = new Set(selection.what);
+  const isSkipped = (step: Step) => (named.has(step.id) ? cells.barred(step) : cells.skipped(step));
+  const steps = chosenSteps(book.manifest, selection).filter(
+    step => !isSkipped(step) && !isUnaskedDrill(step, book.plan, selection),
+  );
   const outdated = selection.stale ? staleAndNew(book, cells) : undefined;
   const planned = steps.map(step => ({
     step,
@@ -49,7 +50,7 @@ export function leftOut(book: Book, cells: Cells, selection: Selection): string 
     return wanted(selection, step, subject) && (selection.stale ? status === 'stale' : status !== 'done');
   };
   const drills = chosenSteps(book.manifest, selection).filter(
-    step => step.drill && book.subjects(step.id).some(subject => isOpen(step, subject)),
+    step => step.drill && !step.asked && book.subjects(step.id).some(subject => isOpen(step, subject)),
   );
   const isUnasked = (step: Step) => isUnaskedDrill(step, book.plan, selection);
   const pages = new Set(

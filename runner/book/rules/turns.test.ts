@@ -58,6 +58,17 @@ test('the steps of a turn are adjacent, no step needs a drill, and hooks name st
   ]);
 });
 
+test('a procedure names steps, and one that must be asked for needs no turn', async t => {
+  const steps = [
+    fence('event="a" on="all" restarts="etcd" asked', RESTART),
+    fence('check="a"', 'true'),
+    HEALTH,
+  ];
+  assert.deepEqual(await found(t, steps, 'procedures: { good: [a], bad: [a, gone] }'), [
+    'the procedure `bad` names `gone`, which is no step',
+  ]);
+});
+
 test('the former flags mean the same as `when`, and no declaration changes a digest', () => {
   const compiled = (meta: string) => compileChapter(step('s', 'true', `on="all" ${meta}`), 'c.mdx');
   for (const meta of ['several dhcp', 'when="dhcp several"'])

@@ -34,7 +34,7 @@ const undeclared = ({ id, text, place, restarts = [] }: Step): Finding[] =>
 function outsideTurn(step: Step, shared: string[]): Finding[] {
   const [service] = step.reboots ? shared : shared.filter(name => step.restarts?.includes(name));
   const choosesItsMachine = step.drill && (step.for ?? step.on) === 'workstation';
-  if (step.turn !== undefined || service === undefined || choosesItsMachine) return [];
+  if (step.turn !== undefined || service === undefined || choosesItsMachine || step.asked) return [];
   return [
     {
       place: step.place,

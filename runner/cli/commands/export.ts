@@ -50,7 +50,7 @@ async function exportBook(
   const manifest = await compileBook(book);
   const plan = loadPlanIfAny(paths.plan);
   const source = {
-    steps: manifest.steps.filter(step => !step.labOnly || ofLab(plan)),
+    steps: manifest.steps.filter(step => !step.asked && (!step.labOnly || ofLab(plan))),
     subjectsOf: (step: Step): string[] => subjectsOfStep(step, plan),
     environment: ({ on }: { on: string }, subject: string) =>
       environmentFor(plan, paths, subject, {

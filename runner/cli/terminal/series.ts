@@ -25,6 +25,8 @@ export interface ShownFlags {
   verbose?: boolean;
   /** Steps that were not run, because a checkpoint has their results. */
   restored?: string[];
+  /** More series follow, so the summary is left out. */
+  part?: boolean;
 }
 
 export function exitCodeOfRound({ results, stopped }: Round): number {
@@ -72,9 +74,9 @@ export async function showSeries(
     files.junit?.(junit(runner, results, shown.restored));
     if (record) files.record?.(`${JSON.stringify(record.end(), null, 1)}\n`);
     if (left) await leave(runner, live);
-    reporter.end(results, left);
+    if (!shown.part || left) reporter.end(results, left);
     if (left) process.stderr.write(leftRunning(live.onHost(), context));
-    else tellDue(context);
+    else if (!shown.part) tellDue(context);
     return { results, stopped: left };
   } finally {
     for (const end of ends) end();

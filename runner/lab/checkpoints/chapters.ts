@@ -177,10 +177,13 @@ function firstDue(pki: string): string {
   return dates.sort()[0] ?? '';
 }
 
-function isWhole(runner: Runner, step: string): boolean {
-  const cells = runner.cells();
+/** A step that must be asked for is no part of a run, so it counts only once it has run. */
+export function isWhole(runner: Pick<Runner, 'manifest' | 'cells'>, step: string): boolean {
+  const asked = new Set(runner.manifest().steps.flatMap(({ id, asked }) => (asked ? [id] : [])));
+  const cells = runner.cells().filter(cell => !asked.has(cell.step) || cell.run !== undefined);
   const next = cells.findLastIndex(cell => cell.step === step) + 1;
   return (
+    next > 0 &&
     cells.slice(0, next).every(({ status }) => status === 'done') &&
     cells.slice(next).every(({ status }) => status === 'todo')
   );

@@ -1,0 +1,70 @@
+/** Runs one of the book's `procedures`: its steps in the order of the list, each once. */
+import { KfsError } from '../../../base/errors.ts';
+import { directNeeds, stepById } from '../../book/order.ts';
+import { isGood, type RunMode } from '../../events.ts';
+import { type Obstacle, obstacleIn, type Round } from '../../run/rounds.ts';
+import type { Runner, Selection } from '../../run/runner.ts';
+import { type CellRef, keyOf } from '../../run/subjects.ts';
+import type { ProcedureProgress } from './progress.ts';
+
+/** The part of a runner that chooses steps, and the caller's way to run and show them. */
+export interface Operator {
+  runner: Pick<Runner, 'manifest' | 'cells' | 'cell'>;
+  run(selection: Selection, mode: RunMode): Promise<Round>;
+}
+
+type Progress = Pick<ProcedureProgress, 'name' | 'has' | 'add'>;
+
+export function stepsOf({ runner }: Pick<Operator, 'runner'>, name: string): string[] {
+  const ids = runner.manifest().procedures?.[name];
+  if (ids) return ids;
+  throw new KfsError('step-unknown', `the book has no procedure ${name}`, {
+    next: 'list its steps under `procedures` in book.yaml',
+  });
+}
+
+/** An ordinary step is only repeated, so it's left out where the reader hasn't come that far. */
+export function cellsLeft(operator: Pick<Operator, 'runner'>, progress: Progress, only?: string): CellRef[] {
+  const { runner } = operator;
+  const cells = runner.cells();
+  return stepsOf(operator, progress.name).flatMap(id =>
+    cells
+      .filter(({ step, subject }) => step === id && (!only || [only, 'workstation'].includes(subject)))
+      .filter(({ status }) => stepById(runner.manifest(), id).asked || status !== 'todo')
+      .map(({ step, subject }) => ({ step, subject }))
+      .filter(cell => !progress.has(keyOf(cell))),
+  );
+}
+
+/** With `only`, the other machines are left alone. Resolves with undefined when all steps are done. */
+export async function runProcedure(
+  operator: Operator,
+  progress: Progress,
+  only?: string,
+): Promise<Obstacle | undefined> {
+  for (const [id, cells] of Map.groupBy(cellsLeft(operator, progress, only), ({ step }) => step)) {
+    const proven = await proveNeeds(operator, id);
+    if (proven?.stopped) return obstacleIn(proven);
+    const round = await operator.run({ what: [id], cells }, 'force');
+    const done = round.results.filter(({ outcome }) => isGood(outcome)).map(keyOf);
+    if (done.length > 0) progress.add(...done);
+    const obstacle = obstacleIn(round);
+    if (obstacle) return obstacle;
+    // The next step counts on this one, so a step that the engine has left out ends the procedure.
+    const cell = cells.find(one => !progress.has(keyOf(one)));
+    if (cell) return { kind: 'stuck', cell, reason: "the step hasn't run" };
+  }
+  return undefined;
+}
+
+/** A check that failed during the fault would keep the step from running, although it passes by now. */
+async function proveNeeds({ runner, run }: Operator, id: string): Promise<Round | undefined> {
+  const manifest = runner.manifest();
+  const needs = directNeeds(manifest.steps, stepById(manifest, id)).map(({ step }) => step);
+  const cells = runner.cells().filter(({ step, status }) => {
+    const kind = needs.find(need => need.id === step)?.kind;
+    return kind && (['drifted', 'failed'].includes(status) || (kind === 'gate' && status === 'stale'));
+  });
+  if (cells.length === 0) return undefined;
+  return run({ what: [...new Set(cells.map(({ step }) => step))], cells }, 'check');
+}

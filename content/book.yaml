@@ -6,10 +6,28 @@ title: Kubernetes From Scratch
 # repository: https://HOST/OWNER/NAME
 # The steps that commands run: `kfs install` for a new machine's config, and `kfs plan remove`.
 # After the step `examples`, the runner skips all steps that are marked `example`.
+# After `rebuild`, it skips those, too, and the page of `seal`.
 hooks:
   config: os-config
   remove: scale-gone
   examples: proof-examples-remove
+  rebuild: restore-blank
+  seal: trust-backup
+# The steps that a command runs, in this order. One that isn't marked `asked` runs again wherever it has run before.
+procedures:
+  restore-etcd:
+    [restore-etcd-needed, restore-api-stop, restore-etcd-stop, restore-etcd-choose, restore-etcd-members,
+     restore-etcd-start, restore-api-start, restore-kubelets, restore-ready]
+  rebuild-begin: [restore-blank, renew-issue]
+  rebuild:
+    [restore-pods-stop, restore-volumes, restore-api-stop, restore-etcd-stop, restore-etcd-choose,
+     restore-etcd-members, restore-etcd-start, restore-api-start, restore-nodes, node-planned, restore-kubelets,
+     restore-ready]
+  renew:
+    [renew-issue, etcd-keys, base-services-ca, base-registry-keys, control-keys, node-keys, renew-kubelets,
+     node-metrics, renew-in-use, backup-keys]
+  replace-disk: [disk-forget, ceph-osd-former, ceph-osd, ceph-osd-key, disk-copies]
+  shutdown: [shutdown-all]
 # Steps of earlier editions, each with the step that replaces it.
 retired:
   control-first-again: base-inside
@@ -247,6 +265,12 @@ parts:
       - slug: restoring
         title: Restoring
         ends: A file and three claims have come back from a backup.
+      - slug: restoring-etcd
+        title: Restoring etcd
+        ends: etcd has lost its majority, and works again with all its data.
+      - slug: restoring-everything
+        title: Restoring everything
+        ends: Last night's backup has become a cluster.
       - slug: alerts
         title: Alerts
         ends: You get a message when something goes bad, and when it's well again.
@@ -254,9 +278,21 @@ parts:
           - slug: alerts-drills
             title: Wait for the message
             ends: Each fault has caused one message.
-      - slug: operating
-        title: Operating
-        ends: You have replaced a machine and a disk, restored etcd, renewed certificates, and upgraded.
+      - slug: upgrades
+        title: Upgrades
+        ends: Kubernetes and the operating system have a new version, and you know the way back.
+      - slug: renewal
+        title: Renewing certificates
+        ends: Every program has a certificate for another year.
+      - slug: parts
+        title: Replacing parts
+        ends: A new disk has taken the place of a dead one.
+      - slug: shutdown
+        title: Shutting down
+        ends: All machines have switched themselves off in order, and are back.
+      - slug: the-year
+        title: From here on
+        ends: You know what your cluster needs from you, and when.
   - slug: appendices
     title: Appendices
     numbered: false

@@ -1,4 +1,4 @@
-/** Certificates that were made ten months ago: there is a notice, and after its two commands every server has new ones. */
+/** Certificates that were made ten months ago: there is a notice, and after its command every server has new ones. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -28,14 +28,11 @@ export async function renew(lab: BookLab, chapters: string[]): Promise<string[]>
   const before = await soon(lab, YEAR_DAYS - AGE_DAYS - 1);
 
   const status = await lab.kfs('status');
-  const notice = /certificates are due for renewal: the first expires in \d+ days\s+→ (kfs pki renew)/.exec(
+  const notice = /certificates are due for renewal: the first expires in \d+ days\s+→ (kfs renew)/.exec(
     status.output,
   );
   if (!notice) return [...before, `kfs status says nothing of certificates that are due:\n${status.output}`];
-  const renewed = await lab.kfs(...words(notice[1]!));
-  const next = /^ +(kfs run .*)$/m.exec(renewed.output);
-  if (!next) return [...before, `kfs pki renew doesn't say what to run:\n${renewed.output}`];
-  const run = await lab.kfs(...words(next[1]!));
+  const run = await lab.kfs(...words(notice[1]!));
   if (run.status !== 0) return [...before, run.output];
   return [...before, ...(await soon(lab, YEAR_DAYS - 1))];
 }

@@ -10,7 +10,12 @@ const NAMED = {
     'software/os-image/stick.test.ts',
     'software/csi-rbd.test.ts',
   ],
-  living: ['e2e/living/backups.test.ts', 'e2e/living/alerts.test.ts'],
+  living: [
+    'e2e/living/backups.test.ts',
+    'e2e/living/alerts.test.ts',
+    'e2e/living/workstation.test.ts',
+    'e2e/living/shutdown.test.ts',
+  ],
   images: ['software/image.test.ts'],
   host: [
     'runner/pki/go.test.ts',

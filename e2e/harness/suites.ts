@@ -11,6 +11,7 @@ import { machinesSuite, threeSuite } from '../book/machines.ts';
 import { pcSuite, workersSuite } from '../book/workers.ts';
 import { byHandSuite } from '../by-hand/suite.ts';
 import { killedSuite } from '../killed/suite.ts';
+import { restoredSuite } from '../living/restored.ts';
 import { mistakesSuite } from '../mistakes/suite.ts';
 import { upgradedSuite } from '../upgraded/suite.ts';
 import { VOLUME_SUITES } from '../volumes/suites.ts';
@@ -93,7 +94,7 @@ export const SUITES: Suite[] = [
       name: 'living',
       scope: 'lab',
       about: "the book's programs for backups and alerts, with restic and ntfy but without machines",
-      needs: [...NAMESPACES, ...WORKSTATION],
+      needs: [...NAMESPACES, ...WORKSTATION, ...SSH],
     },
     FILES.living,
   ),
@@ -152,5 +153,6 @@ export const SUITES: Suite[] = [
   mistakesSuite,
   killedSuite,
   agedSuite,
+  restoredSuite,
   upgradedSuite,
 ];

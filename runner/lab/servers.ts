@@ -1,4 +1,5 @@
 /** The lab's servers for backups and for alerts, and their places in the plan. */
+import { join } from 'node:path';
 import { execa } from 'execa';
 import { z } from 'zod';
 import { KfsError } from '../../base/errors.ts';
@@ -8,7 +9,7 @@ import { insideLabArgv } from '../../lab/ssh.ts';
 import { builtFile } from '../../software/built-file.ts';
 import { editPlan, planDigest, savePlan } from '../plan/edit.ts';
 import { loadPlan, readPlanText } from '../plan/load.ts';
-import type { Plan } from '../plan/plan.ts';
+import { ofLab, type Plan } from '../plan/plan.ts';
 import type { StatePaths } from '../state.ts';
 
 export type ServerState = 'on' | 'off' | 'full';
@@ -58,6 +59,15 @@ export interface ServerStatus {
 
 const urlOf = ({ port }: Kind, { network, name }: Plan): string =>
   `http://${network.workstation}:${port}/${name}`;
+
+/** The plan's target for the lab's own server. */
+export const labTarget = (plan: Plan): string => KINDS.backups.prefix + urlOf(KINDS.backups, plan);
+
+/** The directory with the backups, if the plan's target is the lab's own server. */
+export function labRepository(paths: StatePaths, plan: Plan): string | undefined {
+  if (!ofLab(plan) || plan.backup?.target !== labTarget(plan)) return undefined;
+  return join(new LabServer(new Lab(paths.lab).paths, 'backups').folder, 'data', plan.name);
+}
 
 export async function setServer(
   paths: StatePaths,

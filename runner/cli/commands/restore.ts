@@ -1,4 +1,4 @@
-/** `kfs restore`: brings a file or a claim back from a backup. */
+/** `kfs restore`: brings a file, a claim, etcd, or everything back from a backup. */
 import { type Command, InvalidArgumentError } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
 import { chooseBackup, findClaim } from '../../cluster/backup/catalog.ts';
@@ -6,6 +6,9 @@ import type { Command as Program } from '../../cluster/backup/programs.ts';
 import { planFileRestore, restoreFile } from '../../cluster/backup/restore-file.ts';
 import { printResult } from '../terminal/result.ts';
 import { DRY_RUN, FROM, nameOf, openSession } from './backup/session.ts';
+import { registerEtcd } from './restore/etcd.ts';
+import { registerEverything } from './restore/everything.ts';
+import { registerRehearsal } from './restore/rehearsal.ts';
 
 const HELP = `
 If a command is interrupted, run it again.
@@ -22,7 +25,7 @@ interface Flags {
 export function register(program: Command): void {
   const restore = program
     .command('restore')
-    .description('bring a file or a claim back from a backup')
+    .description('bring a file, a claim, etcd, or everything back from a backup')
     .addHelpText('after', HELP);
   restore
     .command('file')
@@ -42,6 +45,9 @@ export function register(program: Command): void {
     .option(...FROM)
     .option(...DRY_RUN)
     .action(claim);
+  registerEtcd(restore);
+  registerEverything(restore);
+  registerRehearsal(restore);
 }
 
 function quantity(text: string): string {

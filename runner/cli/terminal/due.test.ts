@@ -39,7 +39,7 @@ test('four months before the end there is a notice, and none before', () => {
 
 test('a person sees it with the state of the steps, and a program gets no other output than before', () => {
   const state = oldState();
-  const notice = /16 certificates are due for renewal: the first expires in 64 days\n {2}→ kfs pki renew/;
+  const notice = /16 certificates are due for renewal: the first expires in 64 days\n {2}→ kfs renew/;
   assert.match(kfs(state, 'status', 'before').stderr, notice);
   assert.match(kfs(state, 'run', '--to', 'first-step').stderr, notice);
   assert.equal(kfs(state, 'status', 'before', '--json').stderr, '');

@@ -5,7 +5,7 @@ import { type Globals, paint } from '../context.ts';
 /** Two lines on standard error, or nothing; nothing for programs, which ask `kfs pki show`. */
 export function tellDue({ paths, json }: Pick<Globals, 'paths' | 'json'>): void {
   const words = json ? undefined : dueInWords(paths.pki);
-  if (words) process.stderr.write(`\n${paint('yellow', words, process.stderr)}\n  → kfs pki renew\n`);
+  if (words) process.stderr.write(`\n${paint('yellow', words, process.stderr)}\n  → kfs renew\n`);
 }
 
 export function dueInWords(pkiDir: string, now = new Date()): string | undefined {

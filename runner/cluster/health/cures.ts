@@ -14,9 +14,9 @@ export const PAGES = {
   status: link('Check all services', 'one-machine/base-snapshots', 'check-all-services'),
   machine: link('The config', 'one-machine/os-config'),
   drills: { title: 'Switch one off', path: 'many-machines/scale-out-drills/' },
-  replace: link('Replace a machine', 'many-machines/scale-out-fourth', 'replace-a-machine'),
+  replace: link('Replace a machine', 'living-with-it/parts', 'replace-a-machine'),
   joining: link('Zero touch', 'many-machines/zero-touch', 'if-the-machine-doesnt-join'),
-  renew: link('Renew certificates', 'one-machine/trust-backup', 'renew-certificates'),
+  renew: link('Renewing certificates', 'living-with-it/renewal'),
   backup: { title: 'The backup', path: 'one-machine/trust-backup/' },
   firewall: link('The firewall', 'one-machine/os-refusals', 'the-firewall'),
   etcd: link('etcd', 'one-machine/etcd'),
@@ -60,7 +60,7 @@ const TESTS = new Map<string, [string, BookLink]>([
   ['smart', ['sudo smartctl --scan', PAGES.smart]],
 ]);
 
-export const RENEW: Cure = { next: 'On the workstation, run `kfs pki renew`.', cure: PAGES.renew };
+export const RENEW: Cure = { next: 'On the workstation, run `kfs renew`.', cure: PAGES.renew };
 
 /** A test that the reader or a later edition has added is traced. Its name must be fit for a command that is pasted. */
 export function cureOfTest(name: string, machine: string): Cure {

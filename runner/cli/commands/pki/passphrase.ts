@@ -4,10 +4,14 @@ import { readFileSync } from 'node:fs';
 import { KfsError } from '../../../../base/errors.ts';
 
 /** Of a file or of standard input, the first line. `twice` for one that is new. */
-export async function askPassphrase(file: string | undefined, twice: boolean): Promise<string> {
+export async function askPassphrase(
+  file: string | undefined,
+  twice: boolean,
+  question = 'Passphrase of the backup:',
+): Promise<string> {
   if (file !== undefined) return firstLine(file, twice);
   if (!process.stdin.isTTY) return firstLine(0, twice);
-  const passphrase = await prompt('Passphrase of the backup:');
+  const passphrase = await prompt(question);
   if (twice && (await prompt('The same passphrase again:')) !== passphrase) {
     throw new KfsError('usage', 'the two passphrases differ', { next: 'try again' });
   }

@@ -1,0 +1,108 @@
+/** Slow: a backup becomes a cluster, first in a rehearsal, and then for real. */
+import { copyFileSync, globSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { labRepository } from '../../runner/lab/servers.ts';
+import { loadPlan } from '../../runner/plan/load.ts';
+import type { StatePaths } from '../../runner/state.ts';
+import { inBookLab } from '../book/book-lab.ts';
+import type { Suite } from '../harness/suite.ts';
+import { type Household, lacking, type Trials, tryInOrder } from './trials.ts';
+
+/** Only the example with a block device made by hand is missing. */
+const REPORT = [
+  /claim +book\/desk +yes/,
+  /claim +book\/data-ledger-0 +yes/,
+  /claim +book\/block +NO +it isn't in the backup/,
+  /StatefulSet +book\/ledger +yes/,
+  /Deployment +book\/block +NO .*needs the claim book\/block/,
+  /^(?!.*\n\w+ +(?!book\/block )\S+ +NO )/s,
+];
+
+const TRIALS: Trials = {
+  'one machine takes a backup': async household => {
+    await household.begin();
+    await household.kfs('lab', 'backups');
+    await household.kfs('lab', 'alerts');
+    await household.steps('run', '--from', 'backup-cluster', '--to', 'backup-status', '--prove');
+    return lacking(await household.kfs('backup', 'claims'), /book\/data-ledger-0 +block .* yes/);
+  },
+  'a rehearsal brings claims and workloads back, and writes nothing to the backups': rehearse,
+  'an empty workstation restores everything onto three blank machines': restoreEverything,
+  'two members of etcd lose their data, and the restore loses nothing': restoreEtcd,
+};
+
+export const restoredSuite: Suite = {
+  name: 'restored',
+  scope: 'full',
+  minutes: 75,
+  about: 'a backup becomes a cluster in a rehearsal and on three blank machines, and etcd is restored',
+  run: inBookLab('restored', (lab, context) => tryInOrder(TRIALS, lab, context)),
+};
+
+const repositoryOf = (paths: StatePaths): string => labRepository(paths, loadPlan(paths.plan))!;
+
+async function rehearse(household: Household): Promise<string[]> {
+  const folder = repositoryOf(household.lab.paths);
+  const times = () => globSync('**', { cwd: folder }).map(name => statSync(join(folder, name)).mtimeMs);
+  // Two labs would compete for the processors.
+  await household.kfs('lab', 'down', '--cut');
+  const before = times().join();
+  const report = await household.steps('run', 'restore-rehearsal', '--verbose');
+  return [
+    ...lacking(report, ...REPORT),
+    ...(times().join() === before ? [] : ['the repository has changed']),
+  ];
+}
+
+async function restoreEverything(household: Household): Promise<string[]> {
+  const { paths } = household.lab;
+  const repository = repositoryOf(paths);
+  const paper = mkdtempSync(join(tmpdir(), 'kfs-paper-'));
+  try {
+    copyFileSync(join(paths.root, 'away/paper/passphrase'), join(paper, 'keys'));
+    copyFileSync(join(paths.pki, 'restic/passphrase'), join(paper, 'backups'));
+    await household.kfs('lab', 'down', '--erase');
+    // The lab's directory now has only its servers, which stand for another house.
+    for (const name of readdirSync(paths.root).filter(entry => entry !== 'lab'))
+      rmSync(join(paths.root, name), { recursive: true });
+    await household.kfs(
+      ...['restore', 'workstation', repository],
+      ...[`--passphrase-file=${paper}/keys`, `--backup-passphrase-file=${paper}/backups`],
+    );
+  } finally {
+    rmSync(paper, { recursive: true });
+  }
+  await household.kfs('plan', 'add', '2');
+  await household.kfs('lab', 'up', '--closed', '--no-power');
+  const report = await household.steps('restore', 'everything');
+  const quota = await household.lab.kubectl(
+    ...[
+      'exec',
+      'deployment/writer',
+      '--namespace=book',
+      '--',
+      'getfattr',
+      '-n',
+      'ceph.quota.max_bytes',
+      '/desk',
+    ],
+  );
+  return [
+    ...lacking(report, ...REPORT),
+    ...lacking(quota, /"8388608"/),
+    ...(await household.changes('the machine', "etcd's cluster", "Ceph's cluster")),
+  ];
+}
+
+async function restoreEtcd(household: Household): Promise<string[]> {
+  const { lab } = household;
+  const refused = await lab.kfs('restore', 'etcd');
+  await household.steps('run', 'restore-etcd-break');
+  await household.steps('restore', 'etcd');
+  await lab.kubectl('get', 'configmap', 'last-word', '--namespace=book');
+  return [
+    ...lacking(refused.output, /there is nothing to restore/),
+    ...(await household.changes("etcd's cluster")),
+  ];
+}

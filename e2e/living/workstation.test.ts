@@ -1,0 +1,96 @@
+/** `kfs restore workstation` with the real restic, on a repository in a directory and over SFTP. */
+import assert from 'node:assert/strict';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, dirname, join } from 'node:path';
+import { after, test } from 'node:test';
+import { execa } from 'execa';
+import { proposePlan } from '../../lab/spec.ts';
+import { listBackups } from '../../runner/cluster/backup/catalog.ts';
+import { accessOf, BackupSource } from '../../runner/cluster/restore/source.ts';
+import { loadPlan } from '../../runner/plan/load.ts';
+import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import { builtFile } from '../../software/built-file.ts';
+
+const restic = await builtFile('restic');
+const cwd = mkdtempSync(join(tmpdir(), 'kfs-restore it-'));
+after(() => rmSync(cwd, { recursive: true }));
+const PATH = [join(cwd, 'bin'), dirname(restic), process.env.PATH].join(delimiter);
+const shell = (script: string) =>
+  execa('bash', ['-ec', script], {
+    cwd,
+    env: {
+      PATH,
+      KFS: join(CHECKOUT, 'kfs'),
+      RESTIC_REPOSITORY: `${cwd}/disk/restic`,
+      RESTIC_PASSWORD: 'nightly',
+    },
+  });
+
+mkdirSync(join(cwd, 'old'));
+writeFileSync(join(cwd, 'old/cluster.yaml'), proposePlan(1, 'uml', 'nowhere'));
+await shell(`echo 'a long passphrase for the keys' > keys; printf '\\xef\\xbb\\xbfnightly \\r\\n' > backups; echo wrong > wrong
+"$KFS" --state old pki init
+mkdir -p tree/shared/backup mirror
+"$KFS" --state old pki backup tree/shared/backup/keys.pem --passphrase-file keys
+seq 99999 > mirror/etcd; (cd mirror; sha256sum etcd > SHA256SUMS)
+export RESTIC_CACHE_DIR=cache
+restic init
+software() { restic backup --stdin --stdin-filename=mirror.tar --tag=software; }
+tar -cf mirror.tar mirror; software < mirror.tar; head -c 30000 mirror.tar | software
+cd tree; restic backup . --tag=cluster`);
+
+const restore = (state: string, backups: string, keys: string, repository = 'disk') =>
+  execa(
+    join(CHECKOUT, 'kfs'),
+    [
+      ...['--state', state, 'restore', 'workstation', repository],
+      ...[`--backup-passphrase-file=${backups}`, `--passphrase-file=${keys}`],
+    ],
+    { cwd, env: { PATH, RESTIC_PASSWORD_FILE: 'another' }, reject: false, all: true },
+  );
+
+test('wrong passphrases are named, and the next attempt gets keys, plan, and the intact software', async () => {
+  assert.match((await restore('new', 'wrong', 'keys')).stderr, /the passphrase is wrong/);
+  assert.match((await restore('new', 'backups', 'keys', 'mirror')).stderr, /there is no repository/);
+  assert.match((await restore('new', 'backups', 'wrong')).stderr, /passphrase does not open/);
+  const { exitCode, all } = await restore('new', 'backups', 'keys');
+  assert.equal(exitCode, 0, all);
+  assert.match(all, /that copy is of no use/);
+  await shell('diff -r old/pki new/pki; cmp old/cluster.yaml new/cluster.yaml; diff -r mirror new/mirror');
+  assert.match((await restore('new', 'backups', 'keys')).stderr, /go on with: kfs restore everything/);
+});
+
+test('a state directory that is in use stays as it is', async () => {
+  const { exitCode, stderr } = await restore('old', 'backups', 'keys');
+  assert.deepEqual([exitCode, existsSync(join(cwd, 'old/restoring'))], [3, false]);
+  assert.match(stderr, /has a plan or keys already/);
+  const everything = await shell('"$KFS" --state old restore everything 2>&1 || echo "status $?"');
+  assert.match(everything.stdout, /no restore has begun.*status 3/s);
+});
+
+for (const [target, word] of [
+  ['sftp:me@nas:DISK/restic', 'UserKnownHostsFile="STATE/pki/restic/known_hosts"'],
+  ['disk:n1:/dev/disk/by-label/backups', 'STATE/ssh/config'],
+] as const) {
+  test(`a rehearsal copies a backup from ${target}`, async t => {
+    const paths = statePaths(join(cwd, target.slice(0, 4)));
+    cpSync(join(cwd, 'old'), paths.root, { recursive: true });
+    cpSync(join(cwd, 'backups'), join(paths.pki, 'restic/passphrase'));
+    // In place of ssh, the server's program runs here, with the disk at /mnt.
+    await shell(`install -D /dev/stdin bin/ssh <<'EOF'
+#!/bin/sh
+printf '%s\\n' "$@" > '${cwd}/words'
+exec unshare --map-root-user --mount sh -ec 'mount --bind "$0" /mnt; exec /usr/lib/openssh/sftp-server -R' '${cwd}/disk'
+EOF`);
+    t.mock.property(process, 'env', { ...process.env, PATH });
+    const plan = { ...loadPlan(paths.plan), backup: { target: target.replace('DISK', '/mnt'), hour: 3 } };
+    const source = new BackupSource(restic, accessOf(plan, paths));
+    const [backup] = await listBackups(source);
+    const copy = await source.copy(backup!.id, join(paths.root, 'copy'));
+    assert.equal((await listBackups(copy))[0]?.time, backup!.time);
+    assert.ok(
+      readFileSync(join(cwd, 'words'), 'utf8').split('\n').includes(word.replace('STATE', paths.root)),
+    );
+  });
+}

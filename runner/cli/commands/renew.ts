@@ -1,0 +1,21 @@
+/** `kfs renew`: gives all programs new certificates, one machine after the other. */
+import type { Command } from 'commander';
+import { globals } from '../context.ts';
+import { type ProcedureFlags, runCommand, withProcedureOptions } from './procedure/operate.ts';
+
+const HELP = `
+The keys stay. The command also works after the certificates have expired. With
+one machine, the API is away for some seconds, and the pods keep running.`;
+
+export function register(program: Command): void {
+  withProcedureOptions(program.command('renew'))
+    .description("renew the cluster's certificates, and restart the programs that use them")
+    .addHelpText('after', HELP)
+    .action((flags: ProcedureFlags, command: Command) =>
+      runCommand(globals(command), flags, {
+        name: 'renew',
+        what: 'the renewal',
+        done: 'all programs use new certificates. To see their dates: kfs pki show',
+      }),
+    );
+}

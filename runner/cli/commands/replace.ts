@@ -1,0 +1,51 @@
+/** `kfs replace disk`: puts a new data disk in the place of a dead one. */
+import type { Command } from 'commander';
+import { KfsError } from '../../../base/errors.ts';
+import { loadPlan } from '../../plan/load.ts';
+import { subjectsOf } from '../../plan/plan.ts';
+import { globals } from '../context.ts';
+import { type ProcedureFlags, runCommand, withProcedureOptions } from './procedure/operate.ts';
+
+const HELP = `
+First swap the disk, and write its name into the plan. The command erases each
+data disk of that machine that Ceph doesn't know, and leaves the others alone.
+
+  kfs replace disk n2 --destroy n2`;
+
+export function register(program: Command): void {
+  const replace = program.command('replace').description('replace a broken part');
+  withProcedureOptions(replace.command('disk'))
+    .description("give a machine's new data disk to Ceph, in place of a dead one")
+    .argument('<machine>')
+    .option('--destroy <machine>', 'allow the steps to erase the new disk in this machine')
+    .addHelpText('after', HELP)
+    .action(disk);
+}
+
+async function disk(machine: string, flags: ProcedureFlags & { destroy?: string }, command: Command) {
+  const context = globals(command);
+  const storage = subjectsOf(loadPlan(context.paths.plan), 'storage');
+  if (!storage.includes(machine))
+    throw new KfsError('usage', `the plan has no machine ${machine} with data disks`, {
+      next: `name one of these: ${storage.join(', ')}`,
+    });
+  if (storage.length === 1)
+    throw new KfsError('refused', `only ${machine} stores data, so no other disk has a copy`, {
+      next: 'restore from a backup: kfs restore everything --help',
+    });
+  if (!flags.dryRun && flags.destroy !== machine)
+    throw new KfsError('confirmation-missing', `this erases the new data disk in ${machine}`, {
+      next: `to allow that, add: --destroy ${machine}`,
+    });
+  await runCommand(
+    context,
+    { ...flags, destroy: [machine] },
+    {
+      name: 'replace-disk',
+      what: 'the replacement',
+      done: 'Ceph has all copies of your data again',
+      about: machine,
+      only: machine,
+    },
+  );
+}

@@ -1,0 +1,110 @@
+/** `kfs restore workstation` and `kfs restore everything`: from an empty computer and blank machines to a cluster. */
+import type { Command } from 'commander';
+import { KfsError } from '../../../../base/errors.ts';
+import { chooseBackup } from '../../../cluster/backup/catalog.ts';
+import { ProcedureProgress } from '../../../cluster/procedure/progress.ts';
+import { FILL, rebuild, rebuildCells } from '../../../cluster/restore/rebuild.ts';
+import { BackupSource, repositoryOf } from '../../../cluster/restore/source.ts';
+import { awaitWorkloads } from '../../../cluster/restore/watch.ts';
+import { assertEmpty, FILLED, fillWorkstation } from '../../../cluster/restore/workstation.ts';
+import { loadPlan } from '../../../plan/load.ts';
+import { ofLab } from '../../../plan/plan.ts';
+import { globals, teller } from '../../context.ts';
+import { interruptible } from '../../terminal/interruptible.ts';
+import { printResult } from '../../terminal/result.ts';
+import { DRY_RUN, FROM, nameOf } from '../backup/session.ts';
+import { reporter } from '../lab/print.ts';
+import {
+  assertFinished,
+  operate,
+  type ProcedureFlags,
+  printCells,
+  withProcedureOptions,
+} from '../procedure/operate.ts';
+import { readyLab } from '../run/lab-ready.ts';
+import { printOutcomes } from './outcomes.ts';
+import { askFor, KEYS_PASSPHRASE, type PassphraseFlags } from './passphrases.ts';
+
+const WORKSTATION_HELP = `
+The repository is the plan's target, or a directory on this computer. For a REST
+server, restic reads RESTIC_REST_USERNAME, RESTIC_REST_PASSWORD, and
+RESTIC_CACERT from the environment.
+
+  kfs restore workstation rest:https://attic.example.org:8000/home
+  kfs restore workstation /media/backups`;
+
+const EVERYTHING_HELP = `
+First run \`kfs restore workstation\` in a new state directory, and write the new
+machines into the plan. The exit code is 1 if a saved claim hasn't come back.`;
+
+export function registerEverything(restore: Command): void {
+  restore
+    .command('workstation')
+    .description('fill a new state directory with the keys, the plan, and the software of a backup')
+    .argument('<repository>', 'where the backups are')
+    .option(...FROM)
+    .option('--backup-passphrase-file <file>', 'file with the passphrase of the backups (default: ask)')
+    .option(...KEYS_PASSPHRASE)
+    .option(...DRY_RUN)
+    .addHelpText('after', WORKSTATION_HELP)
+    .action(workstation);
+  withProcedureOptions(restore.command('everything'))
+    .description('install blank machines, and give them the volumes and objects of that backup')
+    .option('--destroy <machine...>', "allow the steps to erase these machines' disks (in the lab: always)")
+    .addHelpText('after', EVERYTHING_HELP)
+    .action(everything);
+}
+
+async function workstation(
+  named: string,
+  flags: PassphraseFlags & { from?: string; dryRun?: boolean },
+  command: Command,
+): Promise<void> {
+  const context = globals(command);
+  const { dryRun = false } = flags;
+  assertEmpty(context.paths);
+  const repository = repositoryOf(named.trim());
+  const passphrase = (await askFor('backups', flags.backupPassphraseFile)).trim();
+  await interruptible(async signal => {
+    const source = await BackupSource.open({ repository, passphrase }, reporter(context.json), signal);
+    const backup = await chooseBackup(source, flags.from);
+    if (dryRun) return printResult(context, { dryRun, backup }, `would use ${nameOf(backup)}`);
+    const ask = () => askFor('keys', flags.passphraseFile);
+    const software = await fillWorkstation(context.paths, { source, backup, ask, tell: teller(context) });
+    const lines = [
+      `restored the workstation from ${nameOf(backup)}`,
+      ...(software ? [] : ['The backups have no intact software, so the next command builds it.']),
+      `Write your new machines into ${context.paths.plan}. Then run: kfs restore everything`,
+    ];
+    printResult(context, { dryRun, backup, software }, lines.join('\n'));
+  });
+}
+
+async function everything(flags: ProcedureFlags & { destroy?: string[] }, command: Command): Promise<void> {
+  const context = globals(command);
+  const progress = new ProcedureProgress(context.paths, FILL);
+  const id = progress.about;
+  if (id === undefined || !progress.has(FILLED))
+    throw new KfsError('refused', `no restore has begun in ${context.paths.root}`, {
+      next: 'begin in a new state directory: kfs --state DIRECTORY restore workstation REPOSITORY',
+    });
+  if (flags.dryRun)
+    return operate(context, flags, async one => printCells(context, rebuildCells(one, progress)));
+  const plan = loadPlan(context.paths.plan);
+  const destroy = plan.machines.map(({ name }) => name);
+  if (ofLab(plan)) await readyLab(context);
+  else if (!destroy.every(name => flags.destroy?.includes(name)))
+    throw new KfsError(
+      'confirmation-missing',
+      'this erases the system disk and the data disks of each machine',
+      {
+        next: `to allow that, add: --destroy ${destroy.join(' ')}`,
+      },
+    );
+  assertFinished(await operate(context, { ...flags, destroy }, one => rebuild(one, progress)), 'the restore');
+  const outcomes = await interruptible(signal =>
+    awaitWorkloads(context.paths, id, { tell: teller(context), signal }),
+  );
+  progress.finish();
+  printOutcomes(context, id, outcomes);
+}

@@ -1,0 +1,26 @@
+/** The report at the end of a restore or a rehearsal. */
+import { stripVTControlCharacters } from 'node:util';
+import { hasAllData, type Outcome } from '../../../cluster/restore/report.ts';
+import type { Globals } from '../../context.ts';
+import { EXIT } from '../../exit.ts';
+import { table } from '../../terminal/table.ts';
+import { printLine } from '../procedure/operate.ts';
+
+export function printOutcomes(context: Globals, backup: string, outcomes: Outcome[]): void {
+  const rows = outcomes.map(({ kind, name, back, detail }) => [
+    kind,
+    name,
+    back ? 'yes' : 'NO',
+    stripVTControlCharacters(detail),
+  ]);
+  const count = (some: Outcome[]) => `${some.filter(({ back }) => back).length} of ${some.length}`;
+  const claims = count(outcomes.filter(({ kind }) => kind === 'claim'));
+  const workloads = count(outcomes.filter(({ kind }) => kind !== 'claim'));
+  const summary = `${claims} claims and ${workloads} workloads are back from the backup ${backup}`;
+  printLine(
+    context,
+    { backup, outcomes },
+    `\n${table([['KIND', 'NAME', 'BACK', 'DETAIL'], ...rows])}${summary}`,
+  );
+  if (!hasAllData(outcomes)) process.exitCode = EXIT.failed;
+}

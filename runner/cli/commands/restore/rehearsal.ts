@@ -1,0 +1,79 @@
+/** `kfs restore rehearsal`: turns a backup into a cluster in a closed lab, and reports what came back. */
+import type { Command } from 'commander';
+import { chooseBackup } from '../../../cluster/backup/catalog.ts';
+import { rebuild } from '../../../cluster/restore/rebuild.ts';
+import { forgetCluster, prepareRehearsal } from '../../../cluster/restore/rehearsal.ts';
+import { accessOf, BackupSource } from '../../../cluster/restore/source.ts';
+import { awaitWorkloads } from '../../../cluster/restore/watch.ts';
+import { discardRehearsal } from '../../../lab/rehearsal.ts';
+import { loadPlan } from '../../../plan/load.ts';
+import { globals, teller } from '../../context.ts';
+import { interruptible } from '../../terminal/interruptible.ts';
+import { printResult } from '../../terminal/result.ts';
+import { FROM, nameOf } from '../backup/session.ts';
+import { reporter } from '../lab/print.ts';
+import { whole } from '../lab/quirks.ts';
+import { assertFinished, operate, type ProcedureFlags, withProcedureOptions } from '../procedure/operate.ts';
+import { printOutcomes } from './outcomes.ts';
+import { askFor, KEYS_PASSPHRASE, type PassphraseFlags } from './passphrases.ts';
+
+const HELP = `
+The lab can't reach your cluster, and the command only reads the backups. It
+needs room for two copies of your data in the state directory, and one more for
+each further machine. The exit code is 1 if a saved claim hasn't come back.`;
+
+interface Flags extends ProcedureFlags, PassphraseFlags {
+  from?: string;
+  allMachines?: boolean;
+  memory: number;
+  keep?: boolean;
+}
+
+export function registerRehearsal(restore: Command): void {
+  withProcedureOptions(restore.command('rehearsal'))
+    .description('restore everything into a closed lab, and report what came back')
+    .option(...FROM)
+    .option(...KEYS_PASSPHRASE)
+    .option('--all-machines', 'as many machines as the plan has (default: one)')
+    .option('--memory <MiB>', 'memory of each machine', whole(2560, 65536), 4096)
+    .option('--keep', 'leave the lab running, so that you can look at your data')
+    .addHelpText('after', HELP)
+    .action(rehearse);
+}
+
+async function rehearse(flags: Flags, command: Command): Promise<void> {
+  const real = globals(command);
+  const [tell, report] = [teller(real), reporter(real.json)];
+  const access = accessOf(loadPlan(real.paths.plan), real.paths);
+  const { backup, prepared } = await interruptible(async signal => {
+    const source = await BackupSource.open(access, report, signal);
+    const backup = await chooseBackup(source, flags.from);
+    if (flags.dryRun) return { backup };
+    tell(`rehearsing ${nameOf(backup)} in ${real.paths.rehearsal}`);
+    const ask = () => askFor('keys', flags.passphraseFile);
+    const { memory, allMachines = false } = flags;
+    const rehearsal = { source, backup, ask, tell, report, signal, memory, allMachines };
+    return { backup, prepared: await prepareRehearsal(real.paths, rehearsal) };
+  });
+  if (!prepared)
+    return printResult(
+      real,
+      { dryRun: true, backup },
+      `would rehearse ${nameOf(backup)} in ${real.paths.rehearsal}`,
+    );
+
+  const { paths, progress, id } = prepared;
+  forgetCluster(process.env, real.paths);
+  const destroy = loadPlan(paths.plan).machines.map(({ name }) => name);
+  const obstacle = await operate({ ...real, paths }, { ...flags, destroy }, operator =>
+    rebuild(operator, progress, { rehearsal: true }),
+  );
+  const keeps = `The lab is still running. To end it: kfs --state ${paths.root} lab down`;
+  if (obstacle) tell(keeps);
+  assertFinished(obstacle, 'the rehearsal');
+  const outcomes = await interruptible(signal => awaitWorkloads(paths, id, { tell, signal }));
+  progress.finish();
+  if (flags.keep) tell(keeps);
+  else await discardRehearsal(paths);
+  printOutcomes(real, backup.id, outcomes);
+}

@@ -1,0 +1,91 @@
+/** The real book's procedures, without machines. */
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { compileBook } from '../../book/compile.ts';
+import { isWhole } from '../../lab/checkpoints/chapters.ts';
+import { catalogue } from '../../pki/catalogue.ts';
+import type { Role } from '../../plan/plan.ts';
+import { testPlan } from '../../run/testing/book.ts';
+import { Simulation } from '../../run/testing/simulation.ts';
+import { CHECKOUT, statePaths } from '../../state.ts';
+import { stepsThatDeliver } from '../renew.ts';
+import { ProcedureProgress } from './progress.ts';
+import { runProcedure } from './run.ts';
+import { notes, operatorOf } from './testing/operator.ts';
+
+const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
+const three = testPlan(ALL, ALL, ALL);
+const manifest = await compileBook(CHECKOUT);
+const finished = new Simulation(manifest, three);
+await finished.run({ what: [], drills: true });
+
+test('no run of the book, a part, or a page includes a step that must be asked for', async () => {
+  const asked = manifest.steps.filter(step => step.asked);
+  assert.ok(asked.some(({ id }) => id === 'restore-etcd-members'));
+  const cluster = finished.under(three);
+  await cluster.run({ what: ['living-with-it', ...asked.map(({ page }) => page)], drills: true });
+  assert.deepEqual(
+    [...finished.ran, ...cluster.ran].filter(cell => cluster.core.step(cell.split(' ')[0]!).asked),
+    [],
+  );
+});
+
+test("the lab saves a chapter's end, unless such a step has changed the cluster", async () => {
+  const cluster = new Simulation(manifest, testPlan(ALL));
+  await cluster.run({ what: [], to: 'one-machine/etcd', drills: true });
+  const { runner } = operatorOf(cluster);
+  assert.equal(isWhole(runner, 'etcd-power-cut'), true);
+  await cluster.run({ what: ['restore-etcd-stop'] });
+  assert.equal(isWhole(runner, 'etcd-power-cut'), false);
+});
+
+for (const name of ['restore-etcd', 'renew', 'replace-disk', 'shutdown']) {
+  test(`the engine accepts each step of ${name}, in the order of the list`, async () => {
+    const operator = operatorOf(finished.under(three));
+    assert.equal(await runProcedure(operator, notes(name)), undefined);
+    assert.deepEqual(
+      [...new Set(operator.asked.map(cell => cell.split(' ')[0]))],
+      manifest.procedures![name]!.filter(id => id !== 'backup-keys'),
+    );
+  });
+}
+
+test('a new disk in one machine runs nothing for the others', async () => {
+  const operator = operatorOf(finished.under(three));
+  await runProcedure(operator, notes('replace-disk'), 'n2');
+  assert.deepEqual(new Set(operator.asked.map(cell => cell.split(' ')[1])), new Set(['n2', 'workstation']));
+});
+
+test("a renewal has every step that delivers a certificate, but none that the reader hasn't reached", async () => {
+  const leaves = catalogue(three).filter(entry => entry.kind === 'certificate' && !entry.authority);
+  const delivering = stepsThatDeliver(
+    manifest,
+    leaves.map(({ file }) => ({ file: `${file}.crt` })),
+  );
+  assert.ok(delivering.length > 4);
+  for (const { id } of delivering) assert.ok(manifest.procedures!.renew!.includes(id), id);
+
+  const early = new Simulation(manifest, three);
+  await early.run({ what: [], to: 'etcd-client' });
+  const operator = operatorOf(early);
+  assert.equal(await runProcedure(operator, notes('renew')), undefined);
+  assert.ok(operator.asked.includes('etcd-keys n1'));
+  assert.ok(!operator.asked.includes('control-keys n1'));
+});
+
+test('an interrupted procedure goes on only within a day, and only with the same backup or machine', t => {
+  const paths = statePaths(mkdtempSync(join(tmpdir(), 'kfs-procedure-')));
+  t.after(() => rmSync(paths.root, { recursive: true }));
+  const open = () => new ProcedureProgress(paths, 'restore-etcd');
+  open().begin('abc').add('restore-etcd-needed n1');
+  const goesOn = (about: string, hours: number) =>
+    open()
+      .begin(about, Date.now() + hours * 3_600_000)
+      .has('restore-etcd-needed n1');
+  assert.deepEqual([goesOn('abc', 23), goesOn('abc', 25), goesOn('other', 0)], [true, false, false]);
+  open().finish();
+  assert.equal(goesOn('abc', 0), false);
+});

@@ -1,0 +1,76 @@
+/** The real book and the engine's order, without machines. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { compileBook } from '../../book/compile.ts';
+import type { Plan, Role } from '../../plan/plan.ts';
+import { testPlan } from '../../run/testing/book.ts';
+import { Simulation } from '../../run/testing/simulation.ts';
+import { CHECKOUT } from '../../state.ts';
+import { notes, operatorOf } from '../procedure/testing/operator.ts';
+import { FILL, rebuild, rebuildCells } from './rebuild.ts';
+
+const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
+const manifest = await compileBook(CHECKOUT);
+
+const planOf = (...roles: Role[][]): Plan => ({
+  ...testPlan(...roles),
+  backup: { target: 'rest:http://10.0.0.2/lab', hour: 3 },
+  alerts: { server: 'http://10.0.0.2/lab', hour: 8 },
+});
+
+const stepsIn = (cells: string[]) => cells.map(cell => cell.split(' ')[0]!);
+
+for (const plan of [planOf(ALL), planOf(ALL, ALL, ALL, ['node'])]) {
+  test(`${plan.machines.length} blank machines get data before pods, and backups last`, async () => {
+    const cluster = new Simulation(manifest, plan);
+    const progress = notes(FILL);
+    const operator = operatorOf(cluster);
+    assert.equal(await rebuild(operator, progress), undefined);
+    assert.deepEqual(cluster.refusals, []);
+    const ran = stepsIn(operator.asked);
+    const order = [
+      ...['restore-blank', 'os-install', 'storage-apart', 'storage-driver-pool', 'restore-pods-stop'],
+      ...['restore-volumes', 'restore-etcd-members', 'restore-kubelets', 'backup-unit', 'alerts-timer'],
+    ];
+    assert.deepEqual([...new Set(ran.filter(id => order.includes(id)))], order);
+    const optional = ran
+      .map(id => cluster.core.step(id))
+      .filter(one => one.example || one.drill || one.lesson);
+    assert.deepEqual(optional, []);
+    assert.deepEqual(rebuildCells(operator, progress), []);
+  });
+}
+
+test('a rehearsal starts no timer for backups or alerts', async () => {
+  const operator = operatorOf(new Simulation(manifest, planOf(ALL)));
+  assert.equal(await rebuild(operator, notes(FILL), { rehearsal: true }), undefined);
+  const ran = stepsIn(operator.asked);
+  assert.ok(ran.includes('restore-ready'));
+  assert.deepEqual(
+    ran.filter(id => /^(backup-(unit|first|keys|software)|alerts-)/.test(id)),
+    [],
+  );
+});
+
+test('after a failure at any step of the restore, the next call goes on there, and repeats nothing', async () => {
+  const progress = notes(FILL);
+  const operator = operatorOf(new Simulation(manifest, planOf(ALL)));
+  for (const id of manifest.procedures![FILL]!.filter(one => one.startsWith('restore-'))) {
+    operator.failing = id;
+    assert.equal((await rebuild(operator, progress))?.cell?.step, id);
+  }
+  operator.failing = undefined;
+  assert.equal(await rebuild(operator, progress), undefined);
+  const own = operator.asked.filter(cell => cell.startsWith('restore-'));
+  assert.deepEqual(own, [...new Set(own)]);
+});
+
+test("afterwards, the examples and the keys' first backup are skipped, and a machine can join", async () => {
+  const cluster = new Simulation(manifest, planOf(ALL, ALL, ALL));
+  await rebuild(operatorOf(cluster), notes(FILL));
+  for (const step of ['proof-shop', 'trust-restore-drill'])
+    assert.equal(cluster.core.cells().cell({ step, subject: 'workstation' })?.status, 'skipped');
+  const grown = cluster.under(planOf(ALL, ALL, ALL, ['storage', 'node']));
+  assert.equal(await grown.join(['n4']), undefined);
+  assert.ok(grown.ran.includes('node-kubelet n4'));
+});

@@ -1,0 +1,138 @@
+/** Which claims and workloads of a backup work again. */
+import { z } from 'zod';
+import type { SavedVolume } from '../backup/catalog.ts';
+
+const metadata = z.object({
+  namespace: z.string(),
+  name: z.string(),
+  ownerReferences: z.array(z.object({ kind: z.string(), name: z.string() })).default([]),
+});
+
+const container = z.object({
+  ready: z.boolean(),
+  state: z.object({
+    running: z.object({ startedAt: z.coerce.date() }).optional(),
+    waiting: z.object({ reason: z.string().optional() }).optional(),
+  }),
+});
+
+/** The fields of pods, claims, and workloads that matter here. */
+const objectSchema = z.object({
+  kind: z.string(),
+  metadata,
+  spec: z.object({
+    replicas: z.number().optional(),
+    volumes: z
+      .array(z.object({ persistentVolumeClaim: z.object({ claimName: z.string() }).optional() }))
+      .default([]),
+  }),
+  status: z.object({
+    phase: z.string().optional(),
+    desiredNumberScheduled: z.number().optional(),
+    containerStatuses: z.array(container).default([]),
+    conditions: z
+      .array(z.object({ type: z.string(), status: z.string(), message: z.string().optional() }))
+      .default([]),
+  }),
+});
+
+type ClusterObject = z.infer<typeof objectSchema>;
+
+export const KINDS = 'persistentvolumeclaims,pods,replicasets,deployments,statefulsets,daemonsets';
+const WORKLOADS = ['Deployment', 'StatefulSet', 'DaemonSet'];
+
+export interface Outcome {
+  kind: string;
+  /** `NAMESPACE/NAME` */
+  name: string;
+  back: boolean;
+  detail: string;
+  /** The backup lacks it or one of its claims, so waiting doesn't help. */
+  unsaved?: true;
+}
+
+export interface Restored {
+  volumes: SavedVolume[];
+  /** The paths that the backup really has. */
+  paths: string[];
+  /** The time of the backup. Its etcd reports older containers as running until the kubelets correct it. */
+  since: Date;
+}
+
+const nameOf = ({ metadata }: ClusterObject): string => `${metadata.namespace}/${metadata.name}`;
+
+/** `listing` is what `kubectl get` prints for `KINDS` as JSON. The claims come first. */
+export function outcomesOf(listing: string, restored: Restored): Outcome[] {
+  const { items } = z.object({ items: z.array(objectSchema) }).parse(JSON.parse(listing));
+  const claims = items
+    .filter(({ kind }) => kind === 'PersistentVolumeClaim')
+    .map(one => claimOutcome(one, restored));
+  const lost = restored.volumes.flatMap(({ claim }) =>
+    claim && !claims.some(({ name }) => name === claim)
+      ? [{ kind: 'claim', name: claim, back: false, detail: "etcd's snapshot lacks it" }]
+      : [],
+  );
+  const unsaved = claims.filter(claim => claim.unsaved).map(({ name }) => name);
+  const workloads = items
+    .filter(({ kind }) => WORKLOADS.includes(kind))
+    .map(one => workloadOutcome(one, podsOf(one, items), unsaved, restored.since));
+  return [...claims, ...lost, ...workloads];
+}
+
+function claimOutcome(claim: ClusterObject, { volumes, paths }: Restored): Outcome {
+  const [kind, name] = ['claim', nameOf(claim)];
+  const saved = volumes.find(volume => volume.claim === name);
+  if (!saved?.path) return { kind, name, back: false, detail: "it isn't in the backup", unsaved: true };
+  if (!paths.includes(saved.path))
+    return { kind, name, back: false, detail: 'the backup has failed to save it' };
+  const back = claim.status.phase === 'Bound';
+  return {
+    kind,
+    name,
+    back,
+    detail: back ? `${saved.size} of class ${saved.class}` : `it's ${claim.status.phase}`,
+  };
+}
+
+function podsOf(owner: ClusterObject, items: ClusterObject[]): ClusterObject[] {
+  return items
+    .filter(({ metadata }) => metadata.namespace === owner.metadata.namespace)
+    .filter(({ metadata }) =>
+      metadata.ownerReferences.some(({ kind, name }) => kind === owner.kind && name === owner.metadata.name),
+    )
+    .flatMap(child => (child.kind === 'Pod' ? [child] : podsOf(child, items)));
+}
+
+function workloadOutcome(
+  workload: ClusterObject,
+  pods: ClusterObject[],
+  unsaved: string[],
+  since: Date,
+): Outcome {
+  const isReady = ({ status: { containerStatuses } }: ClusterObject) =>
+    containerStatuses.length > 0 &&
+    containerStatuses.every(({ ready, state }) => ready && state.running && state.running.startedAt >= since);
+  const wanted = workload.spec.replicas ?? workload.status.desiredNumberScheduled ?? 0;
+  const ready = pods.filter(isReady).length;
+  const outcome = { kind: workload.kind, name: nameOf(workload), back: ready >= wanted };
+  const count = `${ready} of ${wanted} ready`;
+  if (outcome.back) return { ...outcome, detail: count };
+  const missing = pods.flatMap(claimsOf).find(claim => unsaved.includes(claim));
+  if (missing) return { ...outcome, detail: `${count}: it needs the claim ${missing}`, unsaved: true };
+  const reason = pods.filter(pod => !isReady(pod)).flatMap(reasonsOf)[0];
+  return { ...outcome, detail: reason ? `${count}: ${reason}` : count };
+}
+
+const claimsOf = ({ metadata, spec }: ClusterObject): string[] =>
+  spec.volumes.flatMap(({ persistentVolumeClaim: claim }) =>
+    claim ? `${metadata.namespace}/${claim.claimName}` : [],
+  );
+
+const reasonsOf = ({ status }: ClusterObject): string[] => [
+  ...status.containerStatuses.flatMap(({ state }) => state.waiting?.reason ?? []),
+  ...status.conditions.flatMap(({ type, message }) => (type === 'PodScheduled' && message) || []),
+];
+
+/** False if the backup has data for a claim that doesn't have it now. */
+export const hasAllData = (outcomes: Outcome[]): boolean =>
+  outcomes.every(({ kind, back, unsaved }) => kind !== 'claim' || back || unsaved);

@@ -1,0 +1,158 @@
+/** Reads the backups with the workstation's own restic, when no machine can do it. It never takes a lock or writes. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { execa, type Options } from 'execa';
+import { KfsError } from '../../../base/errors.ts';
+import { findProgram } from '../../../base/host-packages.ts';
+import { shellQuote } from '../../../base/shell-word.ts';
+import type { Report } from '../../../software/builder/cache.ts';
+import { builtFile } from '../../../software/built-file.ts';
+import { labRepository } from '../../lab/servers.ts';
+import type { Plan } from '../../plan/plan.ts';
+import type { StatePaths } from '../../state.ts';
+
+export interface Access {
+  /** As restic writes it. */
+  repository: string;
+  passphrase: string;
+  env?: Record<string, string>;
+  options?: string[];
+}
+
+/** restic would try an unreachable target for a quarter of an hour. */
+const QUESTION_LIMIT_MS = 120_000;
+
+const BY_STATUS: Record<number, [what: string, next: string]> = {
+  10: ['there is no repository', 'name the directory that contains `config` and `snapshots`'],
+  12: [
+    'the passphrase is wrong',
+    "type the backups' passphrase. The one of your keys is a different one, and comes next",
+  ],
+};
+
+export class BackupSource {
+  readonly #restic: string;
+  readonly #access: Access;
+  readonly #signal: AbortSignal | undefined;
+
+  static async open(access: Access, report: Report, signal?: AbortSignal): Promise<BackupSource> {
+    if (access.passphrase === '')
+      throw new KfsError('usage', "the backups' passphrase is empty", { next: 'copy it from your paper' });
+    return new BackupSource(
+      findProgram('restic') ?? (await builtFile('restic', 'restic', report)),
+      access,
+      signal,
+    );
+  }
+
+  constructor(restic: string, access: Access, signal?: AbortSignal) {
+    this.#restic = restic;
+    this.#access = access;
+    this.#signal = signal;
+  }
+
+  ask(...words: string[]): Promise<string> {
+    return this.#run(words, { timeout: QUESTION_LIMIT_MS });
+  }
+
+  /** Writes one file of a snapshot. */
+  async dump(id: string, path: string, file: string): Promise<void> {
+    await this.#run(['dump', id, path], { stdout: { file }, buffer: { stdout: false } });
+  }
+
+  /** Copies a snapshot into a repository in a directory, with the same passphrase. After an interruption, it goes on. */
+  async copy(id: string, folder: string): Promise<BackupSource> {
+    const { repository, passphrase } = this.#access;
+    const copy = new BackupSource(this.#restic, { repository: folder, passphrase }, this.#signal);
+    if (!existsSync(join(folder, 'config'))) await copy.#run(['init']);
+    await this.#run(['copy', id], {
+      env: {
+        RESTIC_REPOSITORY: folder,
+        RESTIC_FROM_REPOSITORY: repository,
+        RESTIC_FROM_PASSWORD: passphrase,
+      },
+    });
+    return copy;
+  }
+
+  async #run(words: string[], more: Options = {}): Promise<string> {
+    const { repository, passphrase, env, options = [] } = this.#access;
+    // The reader's own settings for another repository would take precedence.
+    const inherited = Object.entries(process.env).filter(
+      ([name]) => !/^RESTIC_(FROM_|PASSWORD|REPOSITORY|KEY_HINT)/.test(name),
+    );
+    const ended = await execa(this.#restic, ['--no-lock', '--no-cache', ...options, ...words], {
+      ...more,
+      extendEnv: false,
+      env: {
+        ...Object.fromEntries(inherited),
+        ...env,
+        RESTIC_REPOSITORY: repository,
+        RESTIC_PASSWORD: passphrase,
+        ...more.env,
+      },
+      stdin: 'ignore',
+      reject: false,
+      ...(this.#signal && { cancelSignal: this.#signal }),
+    });
+    if (!ended.failed) return String(ended.stdout ?? '');
+    if (this.#signal?.aborted)
+      throw new KfsError('interrupted', 'you stopped the command', { next: 'to go on, run it again' });
+    const [what, next] = BY_STATUS[ended.exitCode ?? 0] ?? [
+      ended.timedOut ? "the target doesn't answer" : String(ended.stderr || ended.shortMessage).trim(),
+      'check that this computer reaches the target, and has room',
+    ];
+    throw new KfsError('step-failed', `can't read the backups at ${repository}: ${what}`, { next });
+  }
+}
+
+/** A repository as a person names it. */
+export function repositoryOf(text: string): string {
+  if (/^rest:.*@/.test(text))
+    throw new KfsError('usage', 'the address contains a login, which other users of this computer can see', {
+      next: 'leave it out, and set RESTIC_REST_USERNAME and RESTIC_REST_PASSWORD',
+    });
+  if (text.startsWith('disk:'))
+    throw new KfsError('usage', 'the disk with the backups must be on this computer', {
+      next: 'mount it here, and name its directory `restic`',
+    });
+  if (/^(rest|sftp):/.test(text)) return text;
+  if (/^https?:/.test(text)) return repositoryOf(`rest:${text}`);
+  const onDisk = resolve(text, 'restic');
+  return existsSync(join(onDisk, 'config')) ? onDisk : resolve(text);
+}
+
+/** The plan's target, with the same files that the machines have for it. */
+export function accessOf(plan: Plan, paths: StatePaths): Access {
+  const file = (name: string) => join(paths.pki, 'restic', name);
+  const line = (name: string) =>
+    existsSync(file(name)) ? new TextDecoder().decode(readFileSync(file(name))).split(/\r?\n/)[0] : undefined;
+  const passphrase = line('passphrase')?.trim();
+  if (!plan.backup || !passphrase)
+    throw new KfsError('refused', 'this cluster takes no backups', { next: 'follow the chapter Backups' });
+  const { target } = plan.backup;
+  const [, machine, disk] = /^disk:([^:]+):(.*)/.exec(target) ?? [];
+  if (disk) {
+    const server = `sudo unshare --mount --propagation=slave sh -ec 'mount ${disk} /mnt; exec /usr/lib/openssh/sftp-server -R'`;
+    const command = `ssh -F ${shellQuote(paths.sshConfig)} ${machine} "${server}"`;
+    return {
+      repository: `sftp:${machine}:/mnt/restic`,
+      passphrase,
+      options: [option('sftp.command', command)],
+    };
+  }
+  const [user, ...password] = line('login')?.split(':') ?? [];
+  const hosts = shellQuote(`UserKnownHostsFile="${file('known_hosts')}"`);
+  return {
+    repository: labRepository(paths, plan) ?? target,
+    passphrase,
+    env: {
+      ...(user && { RESTIC_REST_USERNAME: user, RESTIC_REST_PASSWORD: password.join(':') }),
+      ...(existsSync(file('server.pem')) && { RESTIC_CACERT: file('server.pem') }),
+    },
+    options: [option('sftp.args', `-i ${shellQuote(file('id_ed25519'))} -o BatchMode=yes -o ${hosts}`)],
+  };
+}
+
+/** restic reads the value of `--option` as a line of CSV. */
+const option = (name: string, value: string): string => `--option="${name}=${value.replaceAll('"', '""')}"`;

@@ -19,6 +19,7 @@ export type CountedStep = Pick<
   | 'drill'
   | 'lesson'
   | 'byHand'
+  | 'asked'
 >;
 export type CountedPage = Pick<Page, 'slug' | 'title' | 'allowMs'>;
 export interface CountedChapter {
@@ -45,8 +46,8 @@ interface Unit {
 }
 
 /** A read-only step proves nothing, and a step that we haven't run ourselves counts only as an alternative. */
-const counts = ({ kind, notRun, either }: CountedStep): boolean =>
-  kind !== 'show' && (!notRun || either !== undefined);
+const counts = ({ kind, notRun, either, asked }: CountedStep): boolean =>
+  kind !== 'show' && !asked && (!notRun || either !== undefined);
 
 /** Tells a person why a step's row doesn't add to the count like the others. Empty if it does. */
 export function countNote(step: CountedStep): string {
@@ -92,6 +93,7 @@ export function progressWords({ total, done, worn, failed, running }: Progress):
 
 /** Why none of these steps has a subject. */
 export function absenceWords(steps: CountedStep[], hasPlan: boolean): string {
+  if (steps.length > 0 && steps.every(({ asked }) => asked)) return 'runs only when you ask';
   if (!hasPlan) return 'needs a plan';
   if (steps.some(({ when }) => when?.includes('dhcp'))) return 'needs network.devices in the plan';
   if (steps.some(({ when }) => when?.includes('alerts'))) return 'needs alerts.server in the plan';

@@ -23,6 +23,7 @@ export interface StepInfo
     | 'when'
     | 'labOnly'
     | 'drill'
+    | 'asked'
     | 'lesson'
     | 'byHand'
     | 'digest'

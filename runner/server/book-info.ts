@@ -44,6 +44,7 @@ function stepInfo(step: Step): StepInfo {
     ...(step.when && { when: step.when }),
     ...(step.labOnly && { labOnly: true }),
     ...(step.drill && { drill: true }),
+    ...(step.asked && { asked: true }),
     ...(step.lesson && { lesson: true }),
     ...(step.byHand && { byHand: true }),
   };

@@ -47,12 +47,14 @@ interface Live {
 
 /**
  * One line a run; the output of what fails, or of everything when `verbose`. Times are taken with `now`, a clock that
- * nobody sets: the computer's own jumps by hours when a time server first answers, or a laptop wakes up.
+ * nobody sets: the computer's own jumps by hours when a time server first answers, or a laptop wakes up. The heading of
+ * the chapter `headed` is on the screen already.
  */
 export function terminalReporter(
   manifest: Manifest,
   verbose: boolean,
   now: () => number = () => performance.now(),
+  headed = '',
 ): Reporter {
   const live = new Map<string, Live>();
   const screen = new Screen();
@@ -60,7 +62,7 @@ export function terminalReporter(
   const width = Math.max(10, ...manifest.steps.map(step => step.id.length));
   const printed = new Set<string>();
   const times = chapterTimes(manifest, now);
-  let chapter = '';
+  let chapter = headed;
   let soon: NodeJS.Timeout | undefined;
   // Not with every byte: a build prints thousands of lines a second.
   const showSoon = () => {

@@ -25,8 +25,8 @@ export interface ShownFlags {
   verbose?: boolean;
   /** Steps that were not run, because a checkpoint has their results. */
   restored?: string[];
-  /** More series follow, so the summary is left out. */
-  part?: boolean;
+  /** It's one of several series, so it has no summary. `after` is the chapter in which the last one ended. */
+  part?: { after: string };
 }
 
 export function exitCodeOfRound({ results, stopped }: Round): number {
@@ -51,7 +51,7 @@ export async function showSeries(
   onClosedPipe(onSignal);
   const reporter: Reporter = context.json
     ? jsonReporter()
-    : terminalReporter(runner.manifest(), shown.verbose ?? false);
+    : terminalReporter(runner.manifest(), shown.verbose ?? false, undefined, shown.part?.after);
   const record = shown.record ? buildRecord(runner) : undefined;
   const live = new LiveRuns();
   const keys = keyboard(runner, live, onSignal);

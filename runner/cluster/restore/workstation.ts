@@ -54,10 +54,10 @@ export async function fillWorkstation(paths: StatePaths, filling: Filling): Prom
     const sealed = join(paths.restoring, 'keys.pem');
     await source.dump(backup.id, SEALED_KEYS, sealed);
     await restore(paths, sealed, [], ask, tell);
+    rmSync(sealed);
     tell('restored the keys and the plan');
   }
   const hasSoftware = existsSync(join(paths.mirror, 'SHA256SUMS')) || (await fillMirror(paths, filling));
-  chooseForSteps(paths, backup.id);
   progress.add(FILLED);
   return hasSoftware;
 }

@@ -2,6 +2,7 @@
 import type { Command } from 'commander';
 import { KfsError } from '../../../../base/errors.ts';
 import { replaceFile } from '../../../../base/replace-file.ts';
+import { findStep } from '../../../book/order.ts';
 import { openOrAttach } from '../../../cluster/open.ts';
 import { ProcedureProgress } from '../../../cluster/procedure/progress.ts';
 import { cellsLeft, type Operator, runProcedure } from '../../../cluster/procedure/run.ts';
@@ -38,6 +39,10 @@ export async function operate<T>(
   const runner = await openOrAttach(context);
   const recorder = record === undefined ? undefined : buildRecord(runner);
   if (recorder) runner.subscribe(recorder.event);
+  let after = '';
+  runner.subscribe(event => {
+    if (event.type === 'run.started') after = findStep(runner.manifest(), event.step)?.chapter ?? '';
+  });
   try {
     return await work({
       runner,
@@ -46,7 +51,7 @@ export async function operate<T>(
           runner,
           selection,
           { mode, destroy, keepGoing: mode === 'check' },
-          { verbose, part: true },
+          { verbose, part: { after } },
           context,
         ),
     });

@@ -6,7 +6,12 @@ import { ProcedureProgress } from '../../../cluster/procedure/progress.ts';
 import { FILL, rebuild, rebuildCells } from '../../../cluster/restore/rebuild.ts';
 import { BackupSource, repositoryOf } from '../../../cluster/restore/source.ts';
 import { awaitWorkloads } from '../../../cluster/restore/watch.ts';
-import { assertEmpty, FILLED, fillWorkstation } from '../../../cluster/restore/workstation.ts';
+import {
+  assertEmpty,
+  chooseForSteps,
+  FILLED,
+  fillWorkstation,
+} from '../../../cluster/restore/workstation.ts';
 import { loadPlan } from '../../../plan/load.ts';
 import { ofLab } from '../../../plan/plan.ts';
 import { globals, teller } from '../../context.ts';
@@ -101,10 +106,12 @@ async function everything(flags: ProcedureFlags & { destroy?: string[] }, comman
         next: `to allow that, add: --destroy ${destroy.join(' ')}`,
       },
     );
+  chooseForSteps(context.paths, id);
   assertFinished(await operate(context, { ...flags, destroy }, one => rebuild(one, progress)), 'the restore');
   const outcomes = await interruptible(signal =>
     awaitWorkloads(context.paths, id, { tell: teller(context), signal }),
   );
   progress.finish();
+  chooseForSteps(context.paths, undefined);
   printOutcomes(context, id, outcomes);
 }

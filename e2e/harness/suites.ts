@@ -12,6 +12,7 @@ import { pcSuite, workersSuite } from '../book/workers.ts';
 import { byHandSuite } from '../by-hand/suite.ts';
 import { killedSuite } from '../killed/suite.ts';
 import { restoredSuite } from '../living/restored.ts';
+import { rollingSuite } from '../living/rolling.ts';
 import { mistakesSuite } from '../mistakes/suite.ts';
 import { upgradedSuite } from '../upgraded/suite.ts';
 import { VOLUME_SUITES } from '../volumes/suites.ts';
@@ -154,5 +155,6 @@ export const SUITES: Suite[] = [
   killedSuite,
   agedSuite,
   restoredSuite,
+  rollingSuite,
   upgradedSuite,
 ];

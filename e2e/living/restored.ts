@@ -20,13 +20,7 @@ const REPORT = [
 ];
 
 const TRIALS: Trials = {
-  'one machine takes a backup': async household => {
-    await household.begin();
-    await household.kfs('lab', 'backups');
-    await household.kfs('lab', 'alerts');
-    await household.steps('run', '--from', 'backup-cluster', '--to', 'backup-status', '--prove');
-    return lacking(await household.kfs('backup', 'claims'), /book\/data-ledger-0 +block .* yes/);
-  },
+  'one machine takes a backup': takeBackup,
   'a rehearsal brings claims and workloads back, and writes nothing to the backups': rehearse,
   'an empty workstation restores everything onto three blank machines': restoreEverything,
   'two members of etcd lose their data, and the restore loses nothing': restoreEtcd,
@@ -42,6 +36,14 @@ export const restoredSuite: Suite = {
 
 const repositoryOf = (paths: StatePaths): string => labRepository(paths, loadPlan(paths.plan))!;
 
+export async function takeBackup(household: Household): Promise<string[]> {
+  await household.begin();
+  await household.kfs('lab', 'backups');
+  await household.kfs('lab', 'alerts');
+  await household.steps('run', '--from', 'backup-cluster', '--to', 'backup-status', '--prove');
+  return lacking(await household.kfs('backup', 'claims'), /book\/data-ledger-0 +block .* yes/);
+}
+
 async function rehearse(household: Household): Promise<string[]> {
   const folder = repositoryOf(household.lab.paths);
   const times = () => globSync('**', { cwd: folder }).map(name => statSync(join(folder, name)).mtimeMs);
@@ -55,7 +57,7 @@ async function rehearse(household: Household): Promise<string[]> {
   ];
 }
 
-async function restoreEverything(household: Household): Promise<string[]> {
+export async function restoreEverything(household: Household): Promise<string[]> {
   const { paths } = household.lab;
   const repository = repositoryOf(paths);
   const paper = mkdtempSync(join(tmpdir(), 'kfs-paper-'));

@@ -24,6 +24,10 @@ export class Household {
     succeeded(await this.lab.begin());
     succeeded(await this.lab.upTo('one-machine/storage'));
     await putIn(this.lab);
+    await this.remember();
+  }
+
+  async remember(): Promise<void> {
     this.#before = await lookAt(this.lab);
   }
 

@@ -8,6 +8,7 @@ import { compileBook } from '../../book/compile.ts';
 import { isWhole } from '../../lab/checkpoints/chapters.ts';
 import { catalogue } from '../../pki/catalogue.ts';
 import type { Role } from '../../plan/plan.ts';
+import { NEVER_STARTED } from '../../run/never-started.ts';
 import { testPlan } from '../../run/testing/book.ts';
 import { Simulation } from '../../run/testing/simulation.ts';
 import { CHECKOUT, statePaths } from '../../state.ts';
@@ -52,6 +53,18 @@ for (const name of ['restore-etcd', 'renew', 'replace-disk', 'shutdown']) {
     );
   });
 }
+
+test('a run that Ctrl-C left before its start is made up for in the same command', async () => {
+  const operator = operatorOf(finished.under(three));
+  const { run } = operator;
+  const left = { step: 'shutdown-all', subject: 'workstation', run: '', durationMs: 0, ...NEVER_STARTED };
+  operator.run = async () => {
+    operator.run = run;
+    return { results: [left], stopped: false };
+  };
+  assert.equal(await runProcedure(operator, notes('shutdown')), undefined);
+  assert.deepEqual(operator.asked, ['shutdown-all workstation']);
+});
 
 test('a new disk in one machine runs nothing for the others', async () => {
   const operator = operatorOf(finished.under(three));

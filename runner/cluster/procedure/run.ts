@@ -2,6 +2,7 @@
 import { KfsError } from '../../../base/errors.ts';
 import { directNeeds, stepById } from '../../book/order.ts';
 import { isGood, type RunMode } from '../../events.ts';
+import { NEVER_STARTED } from '../../run/never-started.ts';
 import { type Obstacle, obstacleIn, type Round } from '../../run/rounds.ts';
 import type { Runner, Selection } from '../../run/runner.ts';
 import { type CellRef, keyOf } from '../../run/subjects.ts';
@@ -45,7 +46,7 @@ export async function runProcedure(
   for (const [id, cells] of Map.groupBy(cellsLeft(operator, progress, only), ({ step }) => step)) {
     const proven = await proveNeeds(operator, id);
     if (proven?.stopped) return obstacleIn(proven);
-    const round = await operator.run({ what: [id], cells }, 'force');
+    const round = await runSteps(operator, { what: [id], cells }, 'force');
     const done = round.results.filter(({ outcome }) => isGood(outcome)).map(keyOf);
     if (done.length > 0) progress.add(...done);
     const obstacle = obstacleIn(round);
@@ -55,6 +56,16 @@ export async function runProcedure(
     if (cell) return { kind: 'stuck', cell, reason: "the step hasn't run" };
   }
   return undefined;
+}
+
+/** Ctrl-C may have left a run that never began. The first series only collects that one, so a second one follows. */
+export async function runSteps(operator: Operator, selection: Selection, mode: RunMode): Promise<Round> {
+  const first = await operator.run(selection, mode);
+  if (first.stopped || !first.results.some(({ reason }) => reason === NEVER_STARTED.reason)) return first;
+  const done = first.results.filter(({ outcome }) => isGood(outcome));
+  const cells = selection.cells?.filter(cell => !done.some(one => keyOf(one) === keyOf(cell)));
+  const second = await operator.run({ ...selection, ...(cells && { cells }) }, mode);
+  return { ...second, results: [...done, ...second.results] };
 }
 
 /** A check that failed during the fault would keep the step from running, although it passes by now. */

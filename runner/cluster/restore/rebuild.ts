@@ -5,7 +5,7 @@ import { isComplete } from '../../events.ts';
 import { inRounds, type Obstacle } from '../../run/rounds.ts';
 import type { CellRef } from '../../run/subjects.ts';
 import type { ProcedureProgress } from '../procedure/progress.ts';
-import { cellsLeft, type Operator, runProcedure, stepsOf } from '../procedure/run.ts';
+import { cellsLeft, type Operator, runProcedure, runSteps, stepsOf } from '../procedure/run.ts';
 
 /** The procedures before and after the installation. */
 const BEGIN = 'rebuild-begin';
@@ -32,7 +32,7 @@ export async function rebuild(
     inRounds(
       operator.runner,
       () => ({ cells: openCells(operator, steps) }),
-      cells => operator.run({ what: [], cells }, 'run'),
+      cells => runSteps(operator, { what: [], cells }, 'run'),
     );
   if (!progress.has(INSTALLED)) {
     const obstacle = (await runProcedure(operator, beginning(progress))) ?? (await install(before));

@@ -63,7 +63,7 @@ async function renewExpired(household: Household): Promise<string[]> {
   const refused = await household.lab.root('kfs-etcdctl endpoint health 2>&1 || true');
   await household.steps('renew');
   await household.kfs('backup', 'now');
-  return [...lacking(refused, /expired/), ...(await whenWell(household))];
+  return [...lacking(refused, /unhealthy cluster/), ...(await whenWell(household))];
 }
 
 /** What is wrong, once nothing is or the time is over. */

@@ -35,7 +35,9 @@ test("a drill runs by its name, by its page's, or with --drills", () => {
 
 test("no drill is on a chapter's first page, whose name means the whole chapter", () => {
   assert.deepEqual(
-    real.core.book.manifest.steps.filter(({ drill, page, chapter }) => drill && page === chapter),
+    real.core.book.manifest.steps.filter(
+      ({ drill, asked, page, chapter }) => drill && !asked && page === chapter,
+    ),
     [],
   );
 });

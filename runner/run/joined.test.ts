@@ -31,6 +31,7 @@ const MUST_KNOW = [
   'node-planned workstation',
   'node-approver n1',
   'node-dns workstation',
+  'shutdown-unit n1',
 ];
 
 test('two more machines in the plan make nothing of the book stale but what must know of them', async () => {

@@ -145,7 +145,9 @@ test('machines that join the first one get what only new machines need, and noth
   for (const step of ['etcd-join', 'ceph-admin-key', 'ceph-monitor-join'])
     assert.ok(cells.includes(`${step} n3`), step);
   for (const cell of ['scale-etcd-first n1', 'scale-api-first n2']) assert.ok(cells.includes(cell), cell);
-  assert.ok(cells.every(cell => at.book.step(cell.split(' ')[0]!)!.chapter.startsWith('one-machine/')));
+  // The shutdown works with one machine, too, so this reader has it.
+  const later = cells.filter(cell => !at.book.step(cell.split(' ')[0]!)!.chapter.startsWith('one-machine/'));
+  assert.deepEqual(later, ['shutdown-unit n1', 'shutdown-unit n2', 'shutdown-unit n3']);
 });
 
 const BOOK = testBook({

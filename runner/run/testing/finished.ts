@@ -13,8 +13,8 @@ export function everythingDone(
 ): { seq: number; event: JournalEvent }[] {
   const inputs = inputsOf(plan, statePaths('/nowhere'));
   const events = book.cells().flatMap(({ step: id, subject }, at): JournalEvent[] => {
-    if (id === book.manifest.hooks.examples) return [];
     const step = book.step(id)!;
+    if (id === book.manifest.hooks.examples || step.asked) return [];
     const identity = subject === 'workstation' ? subject : (seen[subject] ?? `plan:${subject}`);
     const run = `run-${at}`;
     const { kind, digest } = step;

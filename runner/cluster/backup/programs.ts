@@ -24,7 +24,7 @@ export interface Output {
 const NO_CONNECTION = 255;
 
 /** restic would try an unreachable target for a quarter of an hour. */
-const QUESTION_LIMIT_S = 120;
+export const QUESTION_LIMIT_S = 120;
 const TIMED_OUT = 124;
 
 export const restic = (...words: string[]): Command => ['backup-machine', 'kfs-restic', ...words];

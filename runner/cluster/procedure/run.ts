@@ -14,7 +14,7 @@ export interface Operator {
   run(selection: Selection, mode: RunMode): Promise<Round>;
 }
 
-type Progress = Pick<ProcedureProgress, 'name' | 'has' | 'add'>;
+export type Progress = Pick<ProcedureProgress, 'name' | 'has' | 'add'>;
 
 export function stepsOf({ runner }: Pick<Operator, 'runner'>, name: string): string[] {
   const ids = runner.manifest().procedures?.[name];

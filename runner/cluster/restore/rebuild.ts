@@ -1,11 +1,17 @@
 /** Builds a new cluster with the book's steps, and gives it the volumes and the etcd of a backup. */
 import type { Manifest, Step } from '../../book/manifest.ts';
-import { stepById } from '../../book/order.ts';
+import { findStep, stepById } from '../../book/order.ts';
 import { isComplete } from '../../events.ts';
 import { inRounds, type Obstacle } from '../../run/rounds.ts';
 import type { CellRef } from '../../run/subjects.ts';
-import type { ProcedureProgress } from '../procedure/progress.ts';
-import { cellsLeft, type Operator, runProcedure, runSteps, stepsOf } from '../procedure/run.ts';
+import {
+  cellsLeft,
+  type Operator,
+  type Progress,
+  runProcedure,
+  runSteps,
+  stepsOf,
+} from '../procedure/run.ts';
 
 /** The procedures before and after the installation. */
 const BEGIN = 'rebuild-begin';
@@ -13,8 +19,6 @@ export const FILL = 'rebuild';
 
 /** Once the data is back, the installation's steps must not run again: they could undo the reader's own changes. */
 const INSTALLED = 'installed';
-
-type Progress = Pick<ProcedureProgress, 'name' | 'has' | 'add'>;
 
 export interface RebuildOptions {
   /** A rehearsal takes no backups, and sends no alerts. */
@@ -85,10 +89,11 @@ function neededBy(manifest: Manifest, steps: Step[]): Set<Step> {
 
 function isRequired(manifest: Manifest, step: Step): boolean {
   const { examples = '', seal = '' } = manifest.hooks;
-  const hook = (id: string) => manifest.steps.find(one => one.id === id);
-  const choosesExamples = step.either !== undefined && step.either === hook(examples)?.either;
+  const choosesExamples = step.either !== undefined && step.either === findStep(manifest, examples)?.either;
   const isOptional = step.drill || step.lesson || step.migrates || step.example || step.asked;
-  return !isOptional && !choosesExamples && step.kind !== 'show' && step.page !== hook(seal)?.page;
+  return (
+    !isOptional && !choosesExamples && step.kind !== 'show' && step.page !== findStep(manifest, seal)?.page
+  );
 }
 
 function openCells({ runner }: Pick<Operator, 'runner'>, steps: Step[]): CellRef[] {

@@ -10,6 +10,7 @@ import { builtFile } from '../../../software/built-file.ts';
 import { labRepository } from '../../lab/servers.ts';
 import type { Plan } from '../../plan/plan.ts';
 import type { StatePaths } from '../../state.ts';
+import { QUESTION_LIMIT_S } from '../backup/programs.ts';
 
 export interface Access {
   /** As restic writes it. */
@@ -18,9 +19,6 @@ export interface Access {
   env?: Record<string, string>;
   options?: string[];
 }
-
-/** restic would try an unreachable target for a quarter of an hour. */
-const QUESTION_LIMIT_MS = 120_000;
 
 const BY_STATUS: Record<number, [what: string, next: string]> = {
   10: ['there is no repository', 'name the directory that contains `config` and `snapshots`'],
@@ -52,7 +50,7 @@ export class BackupSource {
   }
 
   ask(...words: string[]): Promise<string> {
-    return this.#run(words, { timeout: QUESTION_LIMIT_MS });
+    return this.#run(words, { timeout: QUESTION_LIMIT_S * 1000 });
   }
 
   /** Writes one file of a snapshot. */

@@ -1,7 +1,6 @@
 /** What all commands share that run a procedure of the book: their options, the runner, and the way they end. */
 import type { Command } from 'commander';
 import { KfsError } from '../../../../base/errors.ts';
-import { replaceFile } from '../../../../base/replace-file.ts';
 import { findStep } from '../../../book/order.ts';
 import { openOrAttach } from '../../../cluster/open.ts';
 import { ProcedureProgress } from '../../../cluster/procedure/progress.ts';
@@ -12,6 +11,7 @@ import { buildRecord } from '../../../publish/record-file.ts';
 import { type Obstacle, obstacleInWords } from '../../../run/rounds.ts';
 import type { CellRef } from '../../../run/subjects.ts';
 import type { Globals } from '../../context.ts';
+import { reportFile } from '../../terminal/report-file.ts';
 import { printResult } from '../../terminal/result.ts';
 import { showSeries } from '../../terminal/series.ts';
 import { table } from '../../terminal/table.ts';
@@ -36,8 +36,9 @@ export async function operate<T>(
 ): Promise<T> {
   assertHere(context.paths.journal);
   loadPlan(context.paths.plan);
+  const writeRecord = record === undefined ? undefined : reportFile(record);
   const runner = await openOrAttach(context);
-  const recorder = record === undefined ? undefined : buildRecord(runner);
+  const recorder = writeRecord && buildRecord(runner);
   if (recorder) runner.subscribe(recorder.event);
   let after = '';
   runner.subscribe(event => {
@@ -56,7 +57,7 @@ export async function operate<T>(
         ),
     });
   } finally {
-    if (record !== undefined) replaceFile(record, `${JSON.stringify(recorder?.end(), null, 1)}\n`);
+    writeRecord?.(`${JSON.stringify(recorder?.end(), null, 1)}\n`);
     await runner.close();
   }
 }

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { type Component, filesOf, loadComponents } from './component.ts';
-import { imagePath, isOptional, loadImages } from './image-list.ts';
+import { imagesWithFormer, loadFormer } from './former.ts';
+import { imagePath, isOptional } from './image-list.ts';
 import { assertPinned, assertPinnedImages, inMirror, mirrorPath, pin } from './pinned.ts';
 import { readSums } from './sums.ts';
 import { testFolder } from './testing/folder.ts';
@@ -35,12 +36,12 @@ test('an image must be the pinned one only if what it is made of is', async t =>
 });
 
 test('everything that is built from source is pinned in this checkout, and nothing else', async () => {
-  const components = loadComponents();
+  const components = [...loadComponents(), ...loadFormer()];
   const paths = (component: Component) => filesOf(component).map(file => mirrorPath(component, file));
   const pinned = async (file: string) => Object.keys(await readSums(join(import.meta.dirname, file))).sort();
   const wanted = (optional: boolean): string[] => [
     ...components.filter(one => one.go && one.optional === optional).flatMap(paths),
-    ...loadImages(components)
+    ...imagesWithFormer(loadComponents())
       .filter(image => image.reproducible && isOptional(image, components) === optional)
       .map(image => `${imagePath(image)}/index.json`),
   ];

@@ -9,7 +9,8 @@ import { type Builder, ensureBuilder } from '../../../../software/builder/builde
 import type { Report } from '../../../../software/builder/cache.ts';
 import { choose } from '../../../../software/choose.ts';
 import { type Component, filesOf, loadComponents } from '../../../../software/component.ts';
-import { imagePath, isOptional, loadImages } from '../../../../software/image-list.ts';
+import { imagesWithFormer, loadFormer } from '../../../../software/former.ts';
+import { imagePath, isOptional } from '../../../../software/image-list.ts';
 import { buildFolder } from '../../../../software/inputs.ts';
 import { fillMirror } from '../../../../software/mirror.ts';
 import {
@@ -22,6 +23,7 @@ import {
 } from '../../../../software/pinned.ts';
 import type { Sums } from '../../../../software/sums.ts';
 import { assertRight, type Verdict, verifyBuild } from '../../../../software/verify.ts';
+import { parsePlan, readPlanText } from '../../../plan/load.ts';
 import { type Globals, globals } from '../../context.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
 import { progressLine } from '../../terminal/progress.ts';
@@ -31,7 +33,10 @@ export function registerBuild(software: Command): void {
   software
     .command('build')
     .description("build the components that aren't built yet, and fill the mirror")
-    .argument('[component...]', 'only these (default: all components except the optional ones)')
+    .argument(
+      '[component...]',
+      'only these, such as etcd or etcd@3.7.2 (default: all that every cluster needs)',
+    )
     .option('--no-mirror', "only build, and don't change the mirror")
     .action((names: string[], flags: { mirror: boolean }, command: Command) =>
       interruptible(signal => build(names, flags, globals(command), signal)),
@@ -66,7 +71,8 @@ async function build(
   signal: AbortSignal,
 ): Promise<void> {
   const report = progressLine();
-  const built = await buildAll(choose(loadComponents(), names), {
+  const chosen = choose(loadComponents(), names, loadFormer());
+  const built = await buildAll([...chosen, ...(names.length === 0 ? formerInPlan(context) : [])], {
     builder: lazyBuilder(report, signal),
     report,
     signal,
@@ -76,14 +82,23 @@ async function build(
   printResult(context, { built: built.map(({ component }) => component.name) });
 }
 
+/** A plan that is missing or wrong doesn't hold the build up. */
+function formerInPlan({ paths }: Globals): Component[] {
+  if (!existsSync(paths.plan)) return [];
+  const { plan } = parsePlan(readPlanText(paths.plan), paths.plan);
+  return loadFormer().filter(({ name, version }) => plan?.versions[name] === version);
+}
+
+const withFormer = (): Component[] => [...loadComponents(), ...loadFormer()];
+
 function fill(mirror: string, built: Built[], report: Report, signal: AbortSignal): Promise<Filled> {
   const components = loadComponents();
-  return fillMirror(mirror, built, { components, images: loadImages(components), report, signal });
+  return fillMirror(mirror, built, { components, images: imagesWithFormer(components), report, signal });
 }
 
 async function verify({ json }: Globals): Promise<void> {
   const verdicts: Verdict[] = [];
-  for (const component of loadComponents()) {
+  for (const component of withFormer()) {
     if (!existsSync(buildFolder(component))) continue;
     const verdict = await verifyBuild(component);
     verdicts.push(verdict);
@@ -101,26 +116,26 @@ async function verify({ json }: Globals): Promise<void> {
 async function pinAll(names: string[], context: Globals, signal: AbortSignal): Promise<void> {
   const report = progressLine();
   const builder = lazyBuilder(report, signal);
-  const built = await buildAll(choose(loadComponents(), names), { builder, report, signal, unpinned: true });
+  const chosen = choose(loadComponents(), names, loadFormer());
+  const built = await buildAll(chosen, { builder, report, signal, unpinned: true });
   const { sums, images } = await fill(context.paths.mirror, built, report, signal);
   const fromSource = built.filter(({ component }) => component.go);
   const made: Sums = Object.assign({}, ...fromSource.map(({ component, sums }) => inMirror(component, sums)));
   const reproducible = new Set(
-    loadImages(loadComponents())
+    imagesWithFormer(loadComponents())
       .filter(image => image.reproducible)
       .map(imagePath),
   );
   for (const { index } of images) if (reproducible.has(dirname(index))) made[index] = sums[index] ?? '';
-  const all = loadComponents();
-  await pinAsNeeded(made, all);
-  printResult(context, { pinned: made }, `pinned ${Object.keys(made).length} digests in software/SHA256SUMS`);
+  await pinAsNeeded(made, withFormer());
+  printResult(context, { pinned: made }, `pinned ${Object.keys(made).length} digests in software/`);
 }
 
 /** Each digest into the file of its kind; what no component of that kind has any more is dropped from it. */
 async function pinAsNeeded(made: Sums, all: Component[]): Promise<void> {
   const folders = (wanted: boolean): string[] => [
     ...all.filter(({ optional }) => optional === wanted).map(component => mirrorPath(component, '')),
-    ...loadImages(all)
+    ...imagesWithFormer(loadComponents())
       .filter(image => isOptional(image, all) === wanted)
       .map(image => `${imagePath(image)}/`),
   ];

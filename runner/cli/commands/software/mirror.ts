@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { KfsError } from '../../../../base/errors.ts';
 import { onInterrupt } from '../../../../base/interrupt.ts';
 import { loadComponents } from '../../../../software/component.ts';
-import { loadImages } from '../../../../software/image-list.ts';
+import { imagesWithFormer } from '../../../../software/former.ts';
 import { indexMirror } from '../../../../software/mirror.ts';
 import { listMirror, verifyMirror } from '../../../../software/mirror-contents.ts';
 import { curesFor } from '../../../../software/mirror-cures.ts';
@@ -38,7 +38,7 @@ export function registerMirror(program: Command): void {
     .action(async (_flags: unknown, command: Command) => {
       const components = loadComponents();
       const context = globals(command);
-      const options = { components, images: loadImages(components), report: progressLine() };
+      const options = { components, images: imagesWithFormer(components), report: progressLine() };
       const { sums } = await interruptible(signal =>
         indexMirror(context.paths.mirror, { ...options, signal }),
       );
@@ -87,7 +87,7 @@ async function verify({ paths, json }: Globals): Promise<void> {
     const components = loadComponents();
     const files = wrong.map(({ file }) => file);
     throw new KfsError('software-invalid', what, {
-      next: curesFor(files, components, loadImages(components)),
+      next: curesFor(files, components, imagesWithFormer(components)),
     });
   }
   if (!json) process.stdout.write('all files in the mirror match their digests\n');

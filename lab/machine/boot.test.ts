@@ -85,6 +85,11 @@ describe('what a machine boots', () => {
     assert.equal(await readFile(boot.initrd!, 'utf8'), 'the initrd');
     const firmware = await decideBoot({ ...context, loader: false });
     assert.deepEqual(firmware, { from: 'disk', args: '' });
+
+    await installed(context.disk, 'trial+2.conf');
+    const starts = [];
+    for (let start = 0; start < 4; start++) starts.push((await decideBoot(context)).args);
+    assert.deepEqual(starts, [boot.args, boot.args, 'root=LABEL=root', 'root=LABEL=root'], 'it counts tries');
   });
 
   test('a disk that was not installed to the end says so, and a stick that was not made to the end', async () => {
@@ -110,7 +115,7 @@ test('a loader entry is read as written', () => {
 });
 
 /** A GPT with a small EFI system partition that holds two entries, as the image makes it. */
-async function installed(disk: string): Promise<void> {
+async function installed(disk: string, first = '0-firstboot.conf'): Promise<void> {
   const esp = `${disk}.esp`;
   const run = (program: string, args: string[], input?: string) =>
     execFileSync(findProgram(program)!, args, { input: input ?? '', stdio: ['pipe', 'ignore', 'ignore'] });
@@ -126,7 +131,7 @@ async function installed(disk: string): Promise<void> {
   await put('/initrd', 'the initrd');
   await put('/loader/entries/1-debian.conf', 'sort-key 1\ninitrd /initrd\noptions root=LABEL=root\n');
   await put(
-    '/loader/entries/0-firstboot.conf',
+    `/loader/entries/${first}`,
     'sort-key 0\ninitrd /initrd\noptions root=LABEL=root ignition.firstboot\n',
   );
   run('dd', [`if=${esp}`, `of=${disk}`, 'bs=1M', 'seek=2', 'conv=notrunc']);

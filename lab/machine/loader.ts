@@ -1,7 +1,7 @@
 /**
  * The boot loader's part, for the backend that has no firmware: reads the same entries from the EFI system
  * partition that systemd-boot reads, and takes arguments and initrd from the first of them, so that the disk
- * decides how it is booted. The kernel is not taken: User-mode Linux is its own.
+ * decides how it is booted. It counts an entry's tries, too. The kernel is not taken: User-mode Linux is its own.
  */
 import { mkdir, open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -11,6 +11,9 @@ import { KfsError } from '../../base/errors.ts';
 const ESP = 'c12a7328-f81f-11d2-ba4b-00a0c93ec93b';
 const SECTOR = 512;
 const NO_ESP = 'there is no EFI system partition';
+const ENTRIES = '::/loader/entries';
+/** The end of `trial+2-1.conf`: two tries are left, and one was made. */
+const TRIES = /\+(\d+)(?:-(\d+))?\.conf$/;
 
 export interface Entry {
   sortKey: string;
@@ -32,12 +35,16 @@ export async function loaderEntry(
       return (await execa(program!, ['-i', image, ...rest], { env, stdin: 'ignore', maxBuffer: 2 ** 20 }))
         .stdout;
     };
-    const names = (await tool('mdir', '-b', '::/loader/entries')).match(/[^/\s]+\.conf/gi) ?? [];
+    const names = (await tool('mdir', '-b', ENTRIES)).match(/[^/\s]+\.conf/gi) ?? [];
     const entries = await Promise.all(
-      names.map(async name => parseEntry(await tool('mtype', `::/loader/entries/${name}`))),
+      names.map(async name => ({ name, ...parseEntry(await tool('mtype', `${ENTRIES}/${name}`)) })),
     );
-    const entry = entries.sort((a, b) => a.sortKey.localeCompare(b.sortKey))[0];
+    const entry = entries.sort(
+      (a, b) => Number(isSpent(a.name)) - Number(isSpent(b.name)) || a.sortKey.localeCompare(b.sortKey),
+    )[0];
     if (!entry) throw new Error('no entries in /loader/entries');
+    const counted = afterOneTry(entry.name);
+    if (counted !== entry.name) await tool('mren', `${ENTRIES}/${entry.name}`, counted);
     if (!entry.initrd) return { args: entry.options };
     await mkdir(scratch, { recursive: true });
     const initrd = join(scratch, 'initrd');
@@ -52,6 +59,11 @@ export async function loaderEntry(
     );
   }
 }
+
+const isSpent = (name: string): boolean => Number(TRIES.exec(name)?.[1]) === 0;
+
+const afterOneTry = (name: string): string =>
+  name.replace(TRIES, (_, left, made = 0) => `+${Math.max(0, left - 1)}-${Number(made) + 1}.conf`);
 
 /** A boot loader entry: `key value` lines. */
 export function parseEntry(text: string): Entry {

@@ -13,6 +13,9 @@ cp --recursive --no-preserve=ownership /src/dracut/35kfs "$root/usr/lib/dracut/m
 (cd /src/files && find . -type f) | while read -r file; do chmod 0644 "$root/$file"; done
 chmod 0755 "$root"/usr/lib/dracut/modules.d/35kfs/*.sh "$root/etc/nftables.conf" "$root/usr/libexec/kfs-first-clock"
 
+# With this module, GRUB can note that it has tried a new root. An upgrade puts it on the ESP.
+install -D -m 0644 --target-directory="$root/usr/lib/kfs/grub" /usr/lib/grub/i386-pc/{loadenv,disk}.mod
+
 # No identity: the machine-id is made at first boot (and makes systemd apply the presets); the name and the host key
 # come from Ignition.
 echo uninitialized >"$root/etc/machine-id"

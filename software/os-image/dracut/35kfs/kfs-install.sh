@@ -226,6 +226,8 @@ udevadm settle
 say "writing the machine's config to its disk"
 monitor=$(partition_of "$disk" monitor)
 if [[ $keep != yes && -n $monitor ]]; then wipefs --all --quiet "$monitor"; fi
+spare=$(partition_of "$disk" root-b)
+if [[ -n $spare ]]; then wipefs --all --quiet "$spare"; fi
 esp=$(partition_of "$disk" ESP)
 [[ -n $esp ]] || fail "the partitions of $disk didn't appear"
 mkdir -p /run/esp

@@ -28,6 +28,17 @@ procedures:
      node-metrics, renew-in-use, backup-keys]
   replace-disk: [disk-forget, ceph-osd-former, ceph-osd, ceph-osd-key, disk-copies]
   shutdown: [shutdown-all]
+  # `kfs upgrade` puts these around the stale steps. Those of `upgrade-down` go first when Kubernetes gets older.
+  upgrade: [upgrade-software, upgrade-well, upgrade-apis, upgrade-snapshot]
+  upgrade-back: [upgrade-software]
+  upgrade-down: [node-proxy, control-programs, upgrade-managers-back]
+  upgrade-address: [upgrade-address]
+  upgrade-drain: [upgrade-drain]
+  upgrade-uncordon: [upgrade-uncordon]
+  upgrade-os: [upgrade-os-boot, upgrade-os-copy, upgrade-os-program, upgrade-os-command]
+  upgrade-os-well: [upgrade-well]
+  upgrade-os-write: [upgrade-os-write, upgrade-drain, upgrade-os-try]
+  upgrade-os-back: [upgrade-os-back, upgrade-drain, upgrade-os-try]
 # Steps of earlier editions, each with the step that replaces it.
 retired:
   control-first-again: base-inside
@@ -278,9 +289,6 @@ parts:
           - slug: alerts-drills
             title: Wait for the message
             ends: Each fault has caused one message.
-      - slug: upgrades
-        title: Upgrades
-        ends: Kubernetes and the operating system have a new version, and you know the way back.
       - slug: renewal
         title: Renewing certificates
         ends: Every program has a certificate for another year.
@@ -290,6 +298,16 @@ parts:
       - slug: shutdown
         title: Shutting down
         ends: All machines have switched themselves off in order, and are back.
+      - slug: upgrades
+        title: Upgrades
+        ends: Kubernetes and the operating system have a new version, and you know the way back.
+        pages:
+          - slug: upgrades-os
+            title: A new operating system
+            ends: Each machine has tried a new image, and has kept it.
+          - slug: upgrades-drills
+            title: When the new root fails
+            ends: A machine has gone back to its old root three times, without your help.
       - slug: the-year
         title: From here on
         ends: You know what your cluster needs from you, and when.

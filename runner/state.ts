@@ -58,6 +58,8 @@ export interface StatePaths {
   procedures: string;
   /** What the steps of a restore share: the backup's id, and the chosen snapshot of etcd. */
   restoring: string;
+  /** The versions before the last upgrade, and the snapshots of etcd that upgrades have taken. */
+  upgrades: string;
   /** The state directory of a rehearsal. */
   rehearsal: string;
 }
@@ -94,6 +96,7 @@ export function statePaths(dir: string): StatePaths {
     install: at('os', 'install'),
     procedures: at('procedures'),
     restoring: at('restoring'),
+    upgrades: at('upgrades'),
     rehearsal: at('rehearsal'),
   };
 }

@@ -20,6 +20,7 @@ export const COMMANDS: Record<string, () => Promise<{ register(program: Command)
   cis: () => import('./commands/cis.ts'),
   backup: () => import('./commands/backup.ts'),
   restore: () => import('./commands/restore.ts'),
+  upgrade: () => import('./commands/upgrade.ts'),
   renew: () => import('./commands/renew.ts'),
   replace: () => import('./commands/replace.ts'),
   shutdown: () => import('./commands/shutdown.ts'),

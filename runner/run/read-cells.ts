@@ -9,16 +9,26 @@ import { inputsOf } from './environment.ts';
 import { History } from './history.ts';
 import { Book } from './subjects.ts';
 
-export function readCells(options: { manifest: Manifest; plan: Plan | null; paths: StatePaths }): Cell[] {
+interface Sources {
+  manifest: Manifest;
+  plan: Plan | null;
+  paths: StatePaths;
+}
+
+export const readCells = (options: Sources): Cell[] => withCells(options, cells => cells.all());
+
+/** The cells can be asked only until `use` returns. */
+export function withCells<T>(options: Sources, use: (cells: Cells, book: Book) => T): T {
   const journal = readJournal(options.paths);
   try {
+    const book = new Book(options.manifest, options.plan);
     const cells = new Cells({
-      book: new Book(options.manifest, options.plan),
+      book,
       history: new History(journal.events()),
       inputs: inputsOf(options.plan, options.paths),
       text: digest => journal.text(digest) as Step | undefined,
     });
-    return cells.all();
+    return use(cells, book);
   } finally {
     journal.close();
   }

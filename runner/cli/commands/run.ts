@@ -3,7 +3,7 @@
 import { type Command, Option } from 'commander';
 import { forgetCaughtUp } from '../../cluster/join/absent.ts';
 import { assertKnown, openOrAttach } from '../../cluster/open.ts';
-import { impactText } from '../../cluster/upgrade/impact.ts';
+import { impactText, upgradeAdvice } from '../../cluster/upgrade/impact.ts';
 import { ChapterCheckpoints } from '../../lab/checkpoints/chapters.ts';
 import type { Runner, Selection, SeriesOptions } from '../../run/runner.ts';
 import { type Globals, globals } from '../context.ts';
@@ -129,7 +129,7 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
           runner.cells(),
           runner.preview(begun.selection),
           step => flags.force === true || asked.selection.what.includes(step),
-        ),
+        ) + upgradeAdvice(runner.cells(), runner.preview(begun.selection)),
       );
     const code = exitCodeOfRound(await showSeries(runner, begun.selection, options, shown, context));
     tellLeftOut(leftOut);

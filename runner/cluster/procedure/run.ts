@@ -16,6 +16,22 @@ export interface Operator {
 
 export type Progress = Pick<ProcedureProgress, 'name' | 'has' | 'add'>;
 
+/** For a procedure whose steps all run again after an interruption. */
+export function unsaved(name: string): Progress {
+  const done = new Set<string>();
+  const add = (...keys: string[]) => {
+    for (const key of keys) done.add(key);
+  };
+  return { name, has: key => done.has(key), add };
+}
+
+/** For a procedure that is a part of a longer one, and shares its notes. */
+export const partOf = (progress: Progress, name: string): Progress => ({
+  name,
+  has: key => progress.has(key),
+  add: (...keys) => progress.add(...keys),
+});
+
 export function stepsOf({ runner }: Pick<Operator, 'runner'>, name: string): string[] {
   const ids = runner.manifest().procedures?.[name];
   if (ids) return ids;

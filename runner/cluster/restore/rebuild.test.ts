@@ -6,7 +6,8 @@ import type { Plan, Role } from '../../plan/plan.ts';
 import { testPlan } from '../../run/testing/book.ts';
 import { Simulation } from '../../run/testing/simulation.ts';
 import { CHECKOUT } from '../../state.ts';
-import { notes, operatorOf } from '../procedure/testing/operator.ts';
+import { unsaved } from '../procedure/run.ts';
+import { operatorOf } from '../procedure/testing/operator.ts';
 import { FILL, rebuild, rebuildCells } from './rebuild.ts';
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
@@ -23,7 +24,7 @@ const stepsIn = (cells: string[]) => cells.map(cell => cell.split(' ')[0]!);
 for (const plan of [planOf(ALL), planOf(ALL, ALL, ALL, ['node'])]) {
   test(`${plan.machines.length} blank machines get data before pods, and backups last`, async () => {
     const cluster = new Simulation(manifest, plan);
-    const progress = notes(FILL);
+    const progress = unsaved(FILL);
     const operator = operatorOf(cluster);
     assert.equal(await rebuild(operator, progress), undefined);
     assert.deepEqual(cluster.refusals, []);
@@ -43,7 +44,7 @@ for (const plan of [planOf(ALL), planOf(ALL, ALL, ALL, ['node'])]) {
 
 test('a rehearsal starts no timer for backups or alerts', async () => {
   const operator = operatorOf(new Simulation(manifest, planOf(ALL)));
-  assert.equal(await rebuild(operator, notes(FILL), { rehearsal: true }), undefined);
+  assert.equal(await rebuild(operator, unsaved(FILL), { rehearsal: true }), undefined);
   const ran = stepsIn(operator.asked);
   assert.ok(ran.includes('restore-ready'));
   assert.deepEqual(
@@ -53,7 +54,7 @@ test('a rehearsal starts no timer for backups or alerts', async () => {
 });
 
 test('after a failure at any step of the restore, the next call goes on there, and repeats nothing', async () => {
-  const progress = notes(FILL);
+  const progress = unsaved(FILL);
   const operator = operatorOf(new Simulation(manifest, planOf(ALL)));
   for (const id of manifest.procedures![FILL]!.filter(one => one.startsWith('restore-'))) {
     operator.failing = id;
@@ -67,7 +68,7 @@ test('after a failure at any step of the restore, the next call goes on there, a
 
 test("afterwards, the examples and the keys' first backup are skipped, and a machine can join", async () => {
   const cluster = new Simulation(manifest, planOf(ALL, ALL, ALL));
-  await rebuild(operatorOf(cluster), notes(FILL));
+  await rebuild(operatorOf(cluster), unsaved(FILL));
   for (const step of ['proof-shop', 'trust-restore-drill'])
     assert.equal(cluster.core.cells().cell({ step, subject: 'workstation' })?.status, 'skipped');
   const grown = cluster.under(planOf(ALL, ALL, ALL, ['storage', 'node']));

@@ -8,6 +8,7 @@ import {
   cellsLeft,
   type Operator,
   type Progress,
+  partOf,
   runProcedure,
   runSteps,
   stepsOf,
@@ -39,7 +40,7 @@ export async function rebuild(
       cells => runSteps(operator, { what: [], cells }, 'run'),
     );
   if (!progress.has(INSTALLED)) {
-    const obstacle = (await runProcedure(operator, beginning(progress))) ?? (await install(before));
+    const obstacle = (await runProcedure(operator, partOf(progress, BEGIN))) ?? (await install(before));
     if (obstacle) return obstacle;
     progress.add(INSTALLED);
   }
@@ -50,18 +51,12 @@ export async function rebuild(
 export function rebuildCells(operator: Pick<Operator, 'runner'>, progress: Progress): CellRef[] {
   const { before, after } = phasesOf(operator, {});
   return [
-    ...cellsLeft(operator, beginning(progress)),
+    ...cellsLeft(operator, partOf(progress, BEGIN)),
     ...(progress.has(INSTALLED) ? [] : openCells(operator, before)),
     ...cellsLeft(operator, progress),
     ...openCells(operator, after),
   ];
 }
-
-const beginning = (progress: Progress): Progress => ({
-  name: BEGIN,
-  has: key => progress.has(key),
-  add: (...keys) => progress.add(...keys),
-});
 
 /**
  * The part with the backups comes after the data, so that nothing saves the empty cluster. Only the steps that the
@@ -73,8 +68,8 @@ function phasesOf(operator: Pick<Operator, 'runner'>, { rehearsal }: RebuildOpti
     .map(id => stepById(manifest, id))
     .filter(({ asked }) => asked);
   const needed = neededBy(manifest, own);
-  const partOf = ({ chapter }: Step) => manifest.chapters.find(({ slug }) => slug === chapter)?.part;
-  const isLater = (step: Step) => partOf(step) === partOf(own[0]!) && !needed.has(step);
+  const bookPart = ({ chapter }: Step) => manifest.chapters.find(({ slug }) => slug === chapter)?.part;
+  const isLater = (step: Step) => bookPart(step) === bookPart(own[0]!) && !needed.has(step);
   const steps = manifest.steps.filter(step => isRequired(manifest, step));
   return { before: steps.filter(step => !isLater(step)), after: rehearsal ? [] : steps.filter(isLater) };
 }

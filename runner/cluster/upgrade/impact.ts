@@ -41,3 +41,13 @@ export function impactText(
     '',
   ].join('\n');
 }
+
+/** For `kfs run`, which installs a new version without the precautions. Empty if no version changes. */
+export function upgradeAdvice(cells: Cell[], asked: { step: string; subject: string }[]): string {
+  const wanted = new Set(asked.map(keyOf));
+  const isNewVersion = ({ status, reason = '' }: Cell) =>
+    status === 'stale' && /^\$KFS_(VERSION|BUILD)_(KUBERNETES|ETCD) /.test(reason);
+  return cells.some(cell => cell.subject !== 'workstation' && wanted.has(keyOf(cell)) && isNewVersion(cell))
+    ? 'A version changes without a snapshot or a drain. To have them, press Ctrl-C, and run: kfs upgrade\n'
+    : '';
+}

@@ -4,14 +4,6 @@ import { keyOf } from '../../../run/subjects.ts';
 import type { Simulation } from '../../../run/testing/simulation.ts';
 import type { Operator } from '../run.ts';
 
-export function notes(name: string) {
-  const done = new Set<string>();
-  const add = (...keys: string[]) => {
-    for (const key of keys) done.add(key);
-  };
-  return { name, has: (key: string) => done.has(key), add };
-}
-
 /** `asked` has each cell that was run, also a proven one. The step `failing` fails if it's named. */
 export function operatorOf(cluster: Simulation) {
   const operator: Operator & { asked: string[]; failing?: string | undefined } = {

@@ -1,0 +1,45 @@
+/** The order in which the machines try a new operating system. */
+import { stepById } from '../../book/order.ts';
+import { type Operator, stepsOf, unsaved } from '../procedure/run.ts';
+import type { Image, Root } from './roots.ts';
+import { cellStage, inOrder, orElse, procedureStage, type Stage } from './stages.ts';
+
+export interface OsUpgrade {
+  image: Image;
+  roots: Root[];
+  back: boolean;
+  look(machine: string): Promise<Root>;
+}
+
+/** The machines tell how far an interrupted upgrade has come. A note here could be wrong, because they decide alone. */
+export const isDue = (root: Root, { image, back }: Pick<OsUpgrade, 'image' | 'back'>): boolean =>
+  (root.digest === image.digest) === back;
+
+export function upgradeOs(operator: Operator, upgrade: OsUpgrade): Stage {
+  const procedure = (name: string, machine?: string) => procedureStage(operator, unsaved(name), machine);
+  const turn = (root: Root): Stage => {
+    const { machine } = root;
+    const uncordon = () => procedure('upgrade-uncordon', machine);
+    if (!isDue(root, upgrade)) return uncordon();
+    const trial = inOrder(
+      needsOfPrograms(operator, machine),
+      procedure('upgrade-os', machine),
+      ...(upgrade.back ? [] : [procedure('upgrade-os-well')]),
+      orElse(procedure(upgrade.back ? 'upgrade-os-back' : 'upgrade-os-write', machine), uncordon()),
+    );
+    // A trial that an interrupted command began may have ended since the first look.
+    const run = async () => (isDue(await upgrade.look(machine), upgrade) ? trial.run() : undefined);
+    return inOrder({ cells: trial.cells, run }, uncordon());
+  };
+  const isLeft = (root: Root) => Number(isDue(root, upgrade));
+  return inOrder(...upgrade.roots.toSorted((one, other) => isLeft(one) - isLeft(other)).map(turn));
+}
+
+/** The reader may not have come as far as these steps. */
+function needsOfPrograms(operator: Operator, subject: string): Stage {
+  const needs = stepsOf(operator, 'upgrade-os').flatMap(id => stepById(operator.runner.manifest(), id).needs);
+  return cellStage(
+    operator,
+    needs.map(step => ({ step, subject })),
+  );
+}

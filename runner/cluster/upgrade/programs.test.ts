@@ -1,0 +1,170 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Plan } from '../../plan/plan.ts';
+import { keyOf } from '../../run/subjects.ts';
+import type { Simulation } from '../../run/testing/simulation.ts';
+import { unsaved } from '../procedure/run.ts';
+import { operatorOf } from '../procedure/testing/operator.ts';
+import { upgradeAdvice } from './impact.ts';
+import { upgradePrograms } from './programs.ts';
+import { among, builtWith, onAll, planOf } from './testing/cluster.ts';
+import { changesTo, installedVersions } from './versions.ts';
+import { begun, type LastUpgrade, mayBeRunning } from './way-back.ts';
+import { workOf } from './work.ts';
+
+const older = planOf({ kubernetes: '1.36.8', etcd: '3.7.2', containerd: '2.4.1' });
+const today = planOf();
+const old = await builtWith(older);
+const DRAIN = ['upgrade-drain', 'node-kubelet', 'upgrade-uncordon'];
+
+function attempt(
+  before: Simulation,
+  plan: Plan,
+  { back = false, last = undefined as LastUpgrade | undefined, progress = unsaved('upgrade') } = {},
+) {
+  const cluster = before.under(plan);
+  const { book } = cluster.core;
+  const changes = changesTo(plan.versions, mayBeRunning(installedVersions(book, cluster.core.cells()), last));
+  const operator = operatorOf(cluster);
+  const upgrade = { changes, back, work: workOf(book, cluster.core.cells(), changes) };
+  const stage = upgradePrograms(operator, progress, upgrade, () => operator.asked.push('noted'));
+  return { cluster, operator, stage, last: begun(last, changes), progress };
+}
+
+const stale = ({ core }: Simulation) =>
+  core
+    .cells()
+    .all()
+    .filter(({ step, status }) => status === 'stale' && core.step(step).kind !== 'show')
+    .map(keyOf);
+
+function assertOrder(cells: string[], ...steps: string[]) {
+  const seen = among(cells, ...steps).map(cell => cell.split(' ')[0]);
+  assert.deepEqual(
+    seen.filter((step, index) => step !== seen[index - 1]),
+    steps,
+  );
+}
+
+const up = attempt(old, today);
+const promised = up.stage.cells().map(keyOf);
+const obstacle = await up.stage.run();
+
+test('a minor version goes up: tests, snapshot, etcd, API servers, controllers, kubelets, and the renewal', () => {
+  assert.equal(obstacle, undefined);
+  assertOrder(
+    up.operator.asked,
+    ...['upgrade-well', 'upgrade-snapshot', 'noted', 'etcd-programs', 'etcd-start', 'etcd-join'],
+    ...[
+      'base-containerd-start',
+      'control-apiserver',
+      'control-managers',
+      'node-kubelet',
+      'node-proxy',
+      'renew-in-use',
+    ],
+  );
+  assert.deepEqual(among(up.operator.asked, ...DRAIN), [...onAll(...DRAIN), ...onAll('upgrade-uncordon')]);
+  assert.deepEqual(stale(up.cluster), []);
+});
+
+test('the dry run lists exactly those steps, and none that destroys or is a drill', () => {
+  assert.deepEqual(
+    promised,
+    up.operator.asked.filter(cell => cell !== 'noted'),
+  );
+  const steps = promised.map(cell => up.cluster.core.step(cell.split(' ')[0]!));
+  assert.deepEqual(
+    steps.filter(({ destroys, drill }) => destroys || drill),
+    [],
+  );
+});
+
+test('on the way back, no program is ever newer than the API servers, and an unwell cluster is accepted', async () => {
+  const { stage, operator, cluster } = attempt(up.cluster, older, { back: true });
+  assert.equal(await stage.run(), undefined);
+  assertOrder(
+    operator.asked,
+    'node-kubelet',
+    'node-proxy',
+    'control-programs',
+    'upgrade-managers-back',
+    'control-apiserver',
+  );
+  assert.deepEqual(among(operator.asked, 'upgrade-drain'), onAll('upgrade-drain'));
+  assert.deepEqual(among(operator.asked, 'upgrade-well', 'upgrade-snapshot', 'renew-issue'), []);
+  assert.deepEqual(stale(cluster), []);
+});
+
+test('a patch drains nothing', async () => {
+  const { stage, operator } = attempt(up.cluster, planOf({ kubernetes: '1.37.1' }));
+  assert.equal(await stage.run(), undefined);
+  assert.deepEqual(among(operator.asked, 'upgrade-drain', 'node-kubelet'), onAll('node-kubelet'));
+});
+
+test('nothing changes on an unwell cluster', async () => {
+  const { stage, operator, cluster } = attempt(old, today);
+  operator.failing = 'upgrade-well';
+  assert.equal((await stage.run())?.cell?.step, 'upgrade-well');
+  assert.deepEqual(among(operator.asked, 'noted', 'upgrade-snapshot'), []);
+  assert.ok(cluster.ran.every(cell => cell.endsWith(' workstation')));
+});
+
+test('after a blocked drain, the node takes pods again, and the upgrade can go on or back', async () => {
+  const first = attempt(old, today);
+  first.operator.failing = 'upgrade-drain';
+  assert.equal((await first.stage.run())?.cell?.step, 'upgrade-drain');
+  assert.deepEqual(among(first.operator.asked, ...DRAIN), ['upgrade-uncordon n1']);
+
+  const again = attempt(first.cluster, today, first);
+  assert.equal(await again.stage.run(), undefined);
+  assert.deepEqual(among(again.operator.asked, 'upgrade-snapshot', 'upgrade-drain'), onAll('upgrade-drain'));
+
+  const back = attempt(first.cluster, older, { back: true, last: first.last });
+  back.operator.failing = 'upgrade-drain';
+  assert.equal(await back.stage.run(), undefined);
+  assert.deepEqual(stale(back.cluster), []);
+});
+
+test('wherever an upgrade is interrupted, the next one finishes, and drains no node again that is done', async () => {
+  const calls = new Set(promised.map(cell => cell.split(' ')[0]!));
+  for (const step of ['etcd-mirror', 'node-kubelet', 'upgrade-uncordon', 'node-proxy', 'control-keys']) {
+    assert.ok(calls.has(step));
+    const first = attempt(old, today);
+    const { run } = first.operator;
+    first.operator.run = async (selection, mode) => {
+      const round = await run(selection, mode);
+      return { ...round, stopped: round.results.some(result => result.step === step) };
+    };
+    assert.equal((await first.stage.run())?.kind, 'stopped');
+    const second = attempt(first.cluster, today, first);
+    assert.equal(await second.stage.run(), undefined);
+    assert.deepEqual(
+      among([...first.cluster.ran, ...second.cluster.ran], 'node-kubelet'),
+      onAll('node-kubelet'),
+      step,
+    );
+    assert.deepEqual(
+      among([...first.operator.asked, ...second.operator.asked], 'upgrade-drain').slice(
+        step === 'node-kubelet' ? 1 : 0,
+      ),
+      onAll('upgrade-drain'),
+      step,
+    );
+    assert.deepEqual(stale(second.cluster), []);
+  }
+});
+
+test('`kfs run` points to the command when it would change a version', () => {
+  const cellsUnder = (plan: Plan) => old.under(plan).core.cells().all();
+  assert.match(upgradeAdvice(cellsUnder(today), cellsUnder(today)), /kfs upgrade/);
+  assert.equal(upgradeAdvice(cellsUnder(older), cellsUnder(older)), '');
+});
+
+test("a machine gives the API's address away before its etcd or API server restarts", () => {
+  const restarts = ['etcd-start n1', 'etcd-join n2', 'etcd-join n3', ...onAll('control-apiserver')];
+  assert.deepEqual(
+    among(up.operator.asked, 'upgrade-address', 'etcd-start', 'etcd-join', 'control-apiserver'),
+    restarts.flatMap(cell => [cell.replace(/\S+/, 'upgrade-address'), cell]),
+  );
+});

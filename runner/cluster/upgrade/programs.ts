@@ -1,0 +1,114 @@
+/** The order in which the programs get their new versions. */
+import type { Step } from '../../book/manifest.ts';
+import { stepById } from '../../book/order.ts';
+import type { Cell } from '../../events.ts';
+import { keyOf } from '../../run/subjects.ts';
+import { type Operator, type Progress, partOf, stepsOf, unsaved } from '../procedure/run.ts';
+import { action, cellStage, inOrder, orElse, procedureStage, type Stage } from './stages.ts';
+import { type Change, minorsUp } from './versions.ts';
+import { buildVariable } from './work.ts';
+
+export interface Upgrade {
+  changes: Change[];
+  /** In the book's order. */
+  work: Cell[];
+  /** The way back tests nothing first, because a fault may be the reason for it. */
+  back: boolean;
+}
+
+const minorsOfKubernetes = ({ changes }: Upgrade): number[] =>
+  changes.filter(({ component }) => component === 'kubernetes').map(minorsUp);
+
+export const drains = (upgrade: Upgrade): boolean => minorsOfKubernetes(upgrade).some(minors => minors !== 0);
+
+/** `beforeChange` is called when all tests have passed, before the first machine changes. */
+export function upgradePrograms(
+  operator: Operator,
+  progress: Progress,
+  upgrade: Upgrade,
+  beforeChange: () => void,
+): Stage {
+  const { steps } = operator.runner.manifest();
+  const position = (id: string) => steps.findIndex(step => step.id === id);
+  const firstOnMachine = steps.findIndex(({ on }) => on !== 'workstation');
+  const preparations = upgrade.work.filter(({ step }) => position(step) < firstOnMachine);
+  const work = upgrade.work.slice(preparations.length);
+  const { first, rest } = minorsOfKubernetes(upgrade).some(minors => minors < 0)
+    ? downFirst(operator, progress, upgrade, work)
+    : { first: [], rest: work };
+  return inOrder(
+    cellStage(operator, preparations),
+    procedureStage(operator, partOf(progress, upgrade.back ? 'upgrade-back' : 'upgrade')),
+    action(beforeChange),
+    ...first,
+    withPrecautions(operator, progress, upgrade, rest),
+    // An earlier attempt may have left a node drained whose kubelet has nothing to do now.
+    procedureStage(operator, unsaved('upgrade-uncordon')),
+    ...(upgrade.back ? [] : [procedureStage(operator, partOf(progress, 'renew'))]),
+  );
+}
+
+/** No program may be newer than the API servers. An ordinary step of `upgrade-down` brings its chapter up to there. */
+function downFirst(operator: Operator, progress: Progress, upgrade: Upgrade, work: Cell[]) {
+  const manifest = operator.runner.manifest();
+  const listed = stepsOf(operator, 'upgrade-down').map(id => stepById(manifest, id));
+  const upTo = (last: Step) =>
+    work.filter(cell => {
+      const step = stepById(manifest, cell.step);
+      const isAbove = manifest.steps.indexOf(step) <= manifest.steps.indexOf(last);
+      return step.chapter === last.chapter && isAbove && cell.status !== 'done';
+    });
+  const early = listed.filter(({ asked }) => !asked).map(upTo);
+  const isOrdinary = (key: string) => listed.some(({ id, asked }) => !asked && key.startsWith(`${id} `));
+  const onlyAsked = {
+    ...partOf(progress, 'upgrade-down'),
+    has: (key: string) => isOrdinary(key) || progress.has(key),
+  };
+  return {
+    first: [
+      ...early.map(cells => withPrecautions(operator, progress, upgrade, cells)),
+      procedureStage(operator, onlyAsked),
+    ],
+    rest: work.filter(cell => !early.flat().includes(cell)),
+  };
+}
+
+/** The cells in order. Some restarts need something before or after them, for one machine at a time. */
+function withPrecautions(operator: Operator, progress: Progress, upgrade: Upgrade, cells: Cell[]): Stage {
+  const procedure = (name: string, { subject }: Cell) => procedureStage(operator, unsaved(name), subject);
+  const onEmptyNode = (cell: Cell): Stage => {
+    const isDone = cell.status === 'done' && (upgrade.back || progress.has(keyOf(cell)));
+    const drain = orElse(procedure('upgrade-drain', cell), procedure('upgrade-uncordon', cell));
+    const noted = action(() => progress.add(keyOf(cell)));
+    return inOrder(
+      ...(isDone ? [] : [drain]),
+      cellStage(operator, [cell]),
+      noted,
+      procedure('upgrade-uncordon', cell),
+    );
+  };
+  const withoutAddress = (cell: Cell): Stage =>
+    inOrder(
+      ...(cell.status === 'done' ? [] : [procedure('upgrade-address', cell)]),
+      cellStage(operator, [cell]),
+    );
+  const precautionFor = ({ restarts = [], variables }: Step) => {
+    if (restarts.includes('kubelet') && variables.includes(buildVariable('kubernetes')))
+      return drains(upgrade) ? onEmptyNode : undefined;
+    // On the way back, the engine must choose the order, because it takes an unwell machine first.
+    const pausesApi = restarts.some(service => ['etcd', 'kube-apiserver'].includes(service));
+    return pausesApi && !upgrade.back ? withoutAddress : undefined;
+  };
+  const isBroken = ({ status }: Cell) => Number(!['done', 'stale'].includes(status));
+  const stages: Stage[] = [];
+  const plain: Cell[] = [];
+  for (const [id, its] of Map.groupBy(cells, ({ step }) => step)) {
+    const precaution = precautionFor(stepById(operator.runner.manifest(), id));
+    if (!precaution) plain.push(...its);
+    else {
+      const turns = its.toSorted((one, other) => isBroken(other) - isBroken(one)).map(precaution);
+      stages.push(cellStage(operator, plain.splice(0)), ...turns);
+    }
+  }
+  return inOrder(...stages, cellStage(operator, plain));
+}

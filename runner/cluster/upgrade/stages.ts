@@ -1,0 +1,54 @@
+/** An upgrade as a list of stages, so that a dry run shows exactly what a real one does. */
+import type { Obstacle } from '../../run/rounds.ts';
+import { obstacleIn } from '../../run/rounds.ts';
+import type { CellRef } from '../../run/subjects.ts';
+import { cellsLeft, type Operator, type Progress, runProcedure, runSteps } from '../procedure/run.ts';
+
+export interface Stage {
+  cells(): CellRef[];
+  /** Resolves with undefined when the stage is done. */
+  run(): Promise<Obstacle | undefined>;
+}
+
+export const procedureStage = (operator: Operator, progress: Progress, only?: string): Stage => ({
+  cells: () => cellsLeft(operator, progress, only),
+  run: () => runProcedure(operator, progress, only),
+});
+
+/** A cell whose check passes is left as it is. */
+export function cellStage(operator: Operator, all: CellRef[]): Stage {
+  const cells = all.map(({ step, subject }) => ({ step, subject }));
+  return {
+    cells: () => cells,
+    run: async () =>
+      cells.length === 0 ? undefined : obstacleIn(await runSteps(operator, { what: [], cells }, 'run')),
+  };
+}
+
+/** Does something that isn't a step. */
+export const action = (act: () => void): Stage => ({
+  cells: () => [],
+  run: async () => void act(),
+});
+
+/** Up to the first obstacle. */
+export const inOrder = (...stages: Stage[]): Stage => ({
+  cells: () => stages.flatMap(stage => stage.cells()),
+  run: async () => {
+    for (const stage of stages) {
+      const obstacle = await stage.run();
+      if (obstacle) return obstacle;
+    }
+    return undefined;
+  },
+});
+
+/** `mend` runs only after `stage` has failed, and doesn't make up for that. */
+export const orElse = (stage: Stage, mend: Stage): Stage => ({
+  cells: stage.cells,
+  run: async () => {
+    const obstacle = await stage.run();
+    if (obstacle && obstacle.kind !== 'stopped') await mend.run();
+    return obstacle;
+  },
+});

@@ -1,0 +1,53 @@
+/** The cells that an upgrade runs again. */
+import type { Step } from '../../book/manifest.ts';
+import type { Cell } from '../../events.ts';
+import type { Cells } from '../../run/derive.ts';
+import { latest } from '../../run/fold.ts';
+import { expand } from '../../run/selection.ts';
+import { type Book, type CellRef, keyOf } from '../../run/subjects.ts';
+import { type Change, versionVariable } from './versions.ts';
+
+/** Steps with these pass the mirror or the plan on, so another version may leave their copies behind. */
+const COPIES = ['KFS_BUILD_ALL', 'KFS_BUILD_IMAGES', 'KFS_PLAN'];
+
+export const buildVariable = (component: string): string => `KFS_BUILD_${component.toUpperCase()}`;
+
+/**
+ * In the book's order: the stale cells, those that failed on the way, and all others that use a changed version. The
+ * last ones run only if their check fails, such as that of a program whose file was replaced and put back.
+ */
+export function workOf(book: Book, cells: Cells, changes: Change[]): Cell[] {
+  const names = changes.flatMap(({ component }) => [
+    versionVariable(component),
+    buildVariable(component),
+    ...COPIES,
+  ]);
+  const isAffected = (ref: CellRef, { kind, variables }: Step) =>
+    kind === 'step' &&
+    latest(cells.folded(ref)) !== undefined &&
+    (cells.stale(ref) !== undefined || variables.some(name => names.includes(name)));
+  const stale = expand(book, cells, { what: [], stale: true }).flatMap(({ step, subjects }) =>
+    subjects.map(subject => ({ step: step.id, subject })),
+  );
+  const chosen = [...stale, ...book.cells().filter(ref => isAffected(ref, book.step(ref.step)!))].filter(
+    ref => belongs(cells, book.step(ref.step)!, ref),
+  );
+  const needs = chosen.flatMap(({ step, subject }) => cells.unproven(book.step(step)!, subject));
+  const keys = new Set([...chosen, ...needs.filter(ref => latest(cells.folded(ref)))].map(keyOf));
+  return cells.all().filter(cell => keys.has(keyOf(cell)));
+}
+
+const belongs = (cells: Cells, step: Step, { subject }: CellRef): boolean =>
+  step.kind !== 'show' &&
+  !step.drill &&
+  !step.lesson &&
+  !cells.skipped(step) &&
+  !cells.standIn(step, subject);
+
+/** The cells that keep such copies. */
+export const copiesOf = (book: Book, cells: Cells): Cell[] =>
+  cells.all().filter(cell => {
+    const step = book.step(cell.step)!;
+    const keepsCopy = step.kind === 'step' && step.variables.includes('KFS_BUILD_ALL');
+    return keepsCopy && latest(cells.folded(cell)) !== undefined && belongs(cells, step, cell);
+  });

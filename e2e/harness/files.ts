@@ -15,6 +15,7 @@ const NAMED = {
     'e2e/living/alerts.test.ts',
     'e2e/living/workstation.test.ts',
     'e2e/living/shutdown.test.ts',
+    'e2e/living/upgrades.test.ts',
   ],
   images: ['software/image.test.ts'],
   host: [
@@ -35,6 +36,7 @@ const NAMED = {
     'software/debian-files.test.ts',
     'lab/firmware.test.ts',
     'e2e/living/restore-claim.test.ts',
+    'e2e/living/spare-root.test.ts',
   ],
   network: ['lab/pxe.test.ts', 'lab/welcome.test.ts'],
 };

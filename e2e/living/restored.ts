@@ -36,7 +36,7 @@ export const restoredSuite: Suite = {
 
 const repositoryOf = (paths: StatePaths): string => labRepository(paths, loadPlan(paths.plan))!;
 
-export async function takeBackup(household: Household): Promise<string[]> {
+async function takeBackup(household: Household): Promise<string[]> {
   await household.begin();
   await household.kfs('lab', 'backups');
   await household.kfs('lab', 'alerts');
@@ -57,7 +57,7 @@ async function rehearse(household: Household): Promise<string[]> {
   ];
 }
 
-export async function restoreEverything(household: Household): Promise<string[]> {
+async function restoreEverything(household: Household): Promise<string[]> {
   const { paths } = household.lab;
   const repository = repositoryOf(paths);
   const paper = mkdtempSync(join(tmpdir(), 'kfs-paper-'));

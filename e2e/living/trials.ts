@@ -1,5 +1,8 @@
 /** What the suites `restored` and `rolling` share: a cluster with a reader's data, and trials that build on each other. */
+import { execFile } from 'node:child_process';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import type { BookLab, Ended } from '../book/book-lab.ts';
 import { inTurn, oneTest } from '../book/book-run.ts';
 import { holds } from '../book/trial.ts';
@@ -7,6 +10,9 @@ import type { Counts, SuiteContext } from '../harness/suite.ts';
 import { differences, lookAt, putIn } from '../upgraded/mine.ts';
 
 const LAST_LINES = 40;
+
+/** Longer than a kubelet's longest pause before it starts a container again. */
+export const PATIENCE_MS = 8 * 60_000;
 
 export class Household {
   readonly lab: BookLab;
@@ -37,8 +43,28 @@ export class Household {
   }
 
   /** The same for a command that runs steps. Its record goes into the suite's directory. */
-  steps(...words: string[]): Promise<string> {
-    return this.kfs(...words, '--record', join(this.#output, `record-${++this.#records}.json`));
+  async steps(...words: string[]): Promise<string> {
+    return succeeded(await this.attempt(...words));
+  }
+
+  /** The same for one that may fail. */
+  attempt(...words: string[]): Promise<Ended> {
+    return this.lab.kfs(...words, '--record', join(this.#output, `record-${++this.#records}.json`));
+  }
+
+  /** What a program prints that the book has installed on the workstation. */
+  async program(name: string, ...words: string[]): Promise<string> {
+    return (await promisify(execFile)(join(this.lab.paths.bin, name), words)).stdout;
+  }
+
+  /** What is wrong, once this command succeeds and nothing has changed, or the time is over. */
+  async whenWell(...words: string[]): Promise<string[]> {
+    for (const end = Date.now() + PATIENCE_MS; ; await sleep(15_000)) {
+      const wrong = await this.kfs(...words)
+        .then(() => this.changes())
+        .catch((error: Error) => [error.message]);
+      if (wrong.length === 0 || Date.now() > end) return wrong;
+    }
   }
 
   /** What has changed since the beginning, except for the things that must be new. */

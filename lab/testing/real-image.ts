@@ -116,6 +116,12 @@ systemd:
 `;
 
 export async function loginOf(lab: Lab, name: string, folder: string): Promise<Login> {
+  const argv = await loginArgv(lab, name, folder);
+  return async command => (await run('ssh', [...argv, command])).stdout.trim();
+}
+
+/** The arguments for ssh, up to the command. */
+export async function loginArgv(lab: Lab, name: string, folder: string): Promise<string[]> {
   const known = join(folder, 'known_hosts');
   const [type, key] = (await readFile(join(folder, 'host.pub'), 'utf8')).split(' ');
   await writeFile(known, `${name} ${type} ${key}\n`);
@@ -123,8 +129,5 @@ export async function loginOf(lab: Lab, name: string, folder: string): Promise<L
     ...['BatchMode=yes', 'StrictHostKeyChecking=yes', `UserKnownHostsFile=${known}`],
     ...[`IdentityFile=${join(folder, 'reader')}`, 'IdentitiesOnly=yes'],
   ].flatMap(option => ['-o', option]);
-  return async command => {
-    const argv = ['-F', lab.paths.sshConfig, ...options, '-l', 'core', name, command];
-    return (await run('ssh', argv)).stdout.trim();
-  };
+  return ['-F', lab.paths.sshConfig, ...options, '-l', 'core', name];
 }

@@ -1,0 +1,143 @@
+/** The trials of the suite `rolling` that upgrade: three machines with ledgers, built with the former versions. */
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { compileBook } from '../../runner/book/compile.ts';
+import type { Step } from '../../runner/book/manifest.ts';
+import { VERSIONS } from '../../runner/plan/versions.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+import { loadFormer } from '../../software/former.ts';
+import { asRoot } from '../book/as-root.ts';
+import { putIn } from '../upgraded/mine.ts';
+import { type Household, lacking } from './trials.ts';
+
+const MACHINES = ['n1', 'n2', 'n3'];
+const FORMER = Object.fromEntries(loadFormer().map(({ name, version }) => [name, version]));
+const LEDGERS = 'many-machines/scale-out-ledger';
+
+/** The lab's choices among alternatives. */
+const CHOSEN = ['software-build', 'trust-copies-rehearsed'];
+const LEFT_OUT = /proof-(conformance|recovery|first-week)$/;
+
+function isNeeded({ id, kind, page, either, drill, example, lesson, migrates, reboots }: Step): boolean {
+  if (either !== undefined) return CHOSEN.includes(id);
+  const isLesson = kind === 'show' || lesson || reboots || (example && kind === 'event');
+  return !isLesson && !migrates && !LEFT_OUT.test(page) && (!drill || page === LEDGERS);
+}
+
+/** Without the book's lessons and drills, which would take another hour. */
+export async function buildFormer(household: Household): Promise<string[]> {
+  const { steps } = await compileBook(CHECKOUT);
+  const ids = steps
+    .slice(0, steps.findLastIndex(({ page }) => page === LEDGERS) + 1)
+    .filter(isNeeded)
+    .map(({ id }) => id);
+  await household.kfs('lab', 'up', '--closed', '--no-power');
+  await household.kfs('plan', 'add', '2');
+  await household.kfs('lab', 'up', '--closed', '--no-power');
+  appendFileSync(household.lab.paths.plan, `versions: ${JSON.stringify(FORMER)}\n`);
+  await household.kfs('run', ...ids, '--destroy', ...MACHINES);
+  await putIn(household.lab);
+  await household.remember();
+  return running(household, FORMER);
+}
+
+export async function blockedUpgrade(household: Household): Promise<string[]> {
+  const { lab } = household;
+  const text = readFileSync(lab.paths.plan, 'utf8');
+  writeFileSync(lab.paths.plan, text.replace('"1.36.8"', '"1.38.0"'));
+  const skipped = await lab.kfs('upgrade');
+  writeFileSync(lab.paths.plan, text.replace(/^versions:.*\n/m, ''));
+
+  await on(household, 'n2', 'systemd-run --unit=sick --wait false || true');
+  const unwell = await lab.kfs('upgrade');
+  await on(household, 'n2', 'systemctl reset-failed sick');
+  const unchanged = await running(household, FORMER);
+
+  await household.kfs('run', 'drill-calm-pauses');
+  await lab.kubectl(
+    'create',
+    'poddisruptionbudget',
+    'strict',
+    '--namespace=book',
+    '--selector=app=writer',
+    '--min-available=1',
+  );
+  const blocked = await household.attempt('upgrade');
+  await lab.kubectl('delete', 'poddisruptionbudget', 'strict', '--namespace=book');
+  return [
+    ...lacking(skipped.output, /1\.36\.8 → 1\.38\.0 would skip a minor version/),
+    ...lacking(unwell.output, /BAD +units +failed: sick/),
+    ...unchanged,
+    ...lacking(blocked.output, /the budget book\/strict allows no eviction/),
+    ...(/SchedulingDisabled/.test(await lab.kubectl('get', 'nodes')) ? ['a node is still cordoned'] : []),
+  ];
+}
+
+export async function upgrade(household: Household): Promise<string[]> {
+  await household.steps('upgrade', '--verbose');
+  return [...(await running(household, VERSIONS)), ...(await nothingLost(household, 'up'))];
+}
+
+export async function goBack(household: Household): Promise<string[]> {
+  await household.steps('upgrade', '--back');
+  return [...(await running(household, FORMER)), ...(await nothingLost(household, 'back'))];
+}
+
+export async function tryRoot(household: Household): Promise<string[]> {
+  await household.steps('upgrade', '--os', '--on', 'n3');
+  const upgraded = await rootsOf(household);
+  await household.steps('upgrade', '--os', '--back');
+  return [
+    ...lacking(upgraded, /^root root root-b$/),
+    ...lacking(await rootsOf(household), /^root root root$/),
+    ...(await nothingLost(household, 'root')),
+  ];
+}
+
+/** The last trial with ledgers. */
+export async function upgradeOs(household: Household): Promise<string[]> {
+  await household.steps('upgrade', '--os');
+  const lost = await nothingLost(household, 'os');
+  for (const name of MACHINES) await on(household, name, 'systemctl disable --now kfs-ledger.service');
+  return [...lacking(await rootsOf(household), /^root-b root-b root-b$/), ...lost];
+}
+
+export async function failTrials(household: Household): Promise<string[]> {
+  const before = await rootsOf(household);
+  await household.steps('run', 'upgrade-drill-cut', 'upgrade-drill-sick', 'upgrade-drill-broken');
+  const after = await rootsOf(household);
+  const lost = await nothingLost(household, 'failed');
+  return [...(after === before ? [] : [`the roots were ${before}, and are ${after}`]), ...lost];
+}
+
+const on = (household: Household, machine: string, script: string): Promise<string> =>
+  asRoot(household.lab.paths.sshConfig, machine, script);
+
+async function rootsOf(household: Household): Promise<string> {
+  const roots = await Promise.all(MACHINES.map(name => on(household, name, 'findmnt -no PARTLABEL /')));
+  return roots.map(root => root.trim()).join(' ');
+}
+
+const UNITS = {
+  kubernetes: ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kubelet', 'kube-proxy'],
+  etcd: ['etcd'],
+  containerd: ['containerd'],
+};
+
+/** Asks the running processes, not the files. */
+async function running(household: Household, versions: Record<string, string>): Promise<string[]> {
+  const wrong: string[] = [];
+  for (const machine of MACHINES)
+    for (const [component, units] of Object.entries(UNITS))
+      for (const unit of units) {
+        const said = await on(household, machine, `/proc/$(systemctl show -P MainPID ${unit})/exe --version`);
+        if (!said.includes(versions[component]!)) wrong.push(`${unit} on ${machine} is ${said.trim()}`);
+      }
+  return wrong;
+}
+
+/** Also prints the ledgers' pauses since the last call. Their length is a goal, so it decides nothing. */
+async function nothingLost(household: Household, name: string): Promise<string[]> {
+  const wrong = await household.whenWell('run', 'drill-recovered', '--force');
+  process.stdout.write(await household.program('pauses', name, household.lab.paths.sshConfig, ...MACHINES));
+  return wrong;
+}

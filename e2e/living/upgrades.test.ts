@@ -67,7 +67,7 @@ wc --bytes < grub/grubenv
 stand_in findmnt 'echo root-b'
 kfs-boot && show`;
   const usual = (root: string) => `root=PARTLABEL=${root} rw kfs.disk=7`;
-  const once = `${usual('root-b')} panic=10 rd.shell=0 rd.emergency=reboot kfs.trial=9`;
+  const once = `${usual('root-b')} panic=10 rd.shell=0 rd.emergency=reboot systemd.crash_action=reboot kfs.trial=9`;
   assert.deepEqual(await onMachine(script, {}), [
     ...[
       'loader/entries/1-system.conf:linux /vmlinuz',

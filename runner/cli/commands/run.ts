@@ -122,15 +122,17 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
       ended: (step: string, signal?: AbortSignal) => saveChapterEnd(checkpoints, runner, step, signal),
     };
     const shown = { ...flags, restored: begun.restored };
-    if (begun.selection && !flags.twice && !context.json)
+    if (begun.selection && !flags.twice && !context.json) {
+      const [cells, chosen] = [runner.cells(), runner.preview(begun.selection)];
       process.stderr.write(
         impactText(
           runner.manifest(),
-          runner.cells(),
-          runner.preview(begun.selection),
+          cells,
+          chosen,
           step => flags.force === true || asked.selection.what.includes(step),
-        ) + upgradeAdvice(runner.cells(), runner.preview(begun.selection)),
+        ) + upgradeAdvice(cells, chosen),
       );
+    }
     const code = exitCodeOfRound(await showSeries(runner, begun.selection, options, shown, context));
     tellLeftOut(leftOut);
     if (code !== EXIT.ok) return code;

@@ -35,8 +35,7 @@ export async function programs(context: Globals, flags: UpgradeFlags): Promise<v
   const { back = false } = flags;
   assertHere(paths.journal);
   const manifest = await compileBook(context.book);
-  const last = readLastUpgrade(paths);
-  const { plan, upgrade, staying, save } = decide(context, manifest, back);
+  const { plan, upgrade, last, staying, save } = decide(context, manifest, back);
   const progress = new ProcedureProgress(paths, 'upgrade');
   const { changes, work } = upgrade;
   if (changes.length + work.length === 0 && progress.about === undefined)
@@ -86,7 +85,7 @@ function decide({ paths }: Globals, manifest: Manifest, back: boolean) {
   assertWayDown(changesTo(plan.versions, installed));
   const work = withCells({ manifest, plan, paths }, (cells, book) => workOf(book, cells, changes));
   const save = () => edited !== text && savePlan(paths.plan, edited, planDigest(text));
-  return { plan, upgrade: { changes, work, back }, staying: way?.staying ?? [], save };
+  return { plan, upgrade: { changes, work, back }, last, staying: way?.staying ?? [], save };
 }
 
 function inWords(manifest: Manifest, plan: Plan, upgrade: Upgrade, staying: Change[]): string[] {

@@ -1,6 +1,7 @@
 /** `kfs upgrade` and `kfs upgrade --back`. */
 import { compileBook } from '../../../book/compile.ts';
 import type { Manifest } from '../../../book/manifest.ts';
+import { openOrAttach } from '../../../cluster/open.ts';
 import { ProcedureProgress } from '../../../cluster/procedure/progress.ts';
 import { impactText } from '../../../cluster/upgrade/impact.ts';
 import { drains, type Upgrade, upgradePrograms } from '../../../cluster/upgrade/programs.ts';
@@ -43,7 +44,11 @@ export async function programs(context: Globals, flags: UpgradeFlags): Promise<v
   progress.begin(JSON.stringify([back, plan.versions]));
   const noted = back && last ? { ...last, finished: false } : begun(last, changes);
   const note = (finished: boolean) => changes.length > 0 && writeLastUpgrade(paths, { ...noted, finished });
-  if (!flags.dryRun) save();
+  if (back && !flags.dryRun) {
+    // The runner must open with the new plan. If it can't open at all, the plan stays as it is.
+    await (await openOrAttach(context)).close();
+    save();
+  }
   await operate(context, flags, async operator => {
     const stage = upgradePrograms(operator, progress, upgrade, () => note(false));
     announce(

@@ -11,12 +11,16 @@ test('what is optional is made only when it is named', () => {
   assert.deepEqual(optional, [
     'csi-sanity',
     'databases',
+    'helm',
     'keepalived',
     'kubernetes-e2e',
+    'metallb',
+    'miniflux',
     'nfs',
     'ntfy',
     'rest-server',
     'restic',
+    'traefik',
   ]);
   const unasked = names(choose(all, []));
   assert.deepEqual(

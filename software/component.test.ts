@@ -30,6 +30,7 @@ const NOT_IN_PLAN = [
   'restic',
   'rest-server',
   'ntfy',
+  'miniflux',
 ];
 
 /** Small programs of this project, which are no one's module. */

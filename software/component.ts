@@ -11,10 +11,15 @@ const go = z.strictObject({
   programs: z.record(z.string(), z.string()).default({}),
   /** File name → import path of a package whose tests are made a program (`go test -c`). */
   tests: z.record(z.string(), z.string()).optional(),
-  /** File name → a file of a module that go.mod pins, taken as it is. */
+  /** File name → a file of a module that go.mod pins, taken as it is. A directory becomes a tar archive. */
   files: z.record(z.string(), z.strictObject({ module: z.string(), path: z.string() })).optional(),
   /** Package variable → string, set by the linker. */
   stamps: z.record(z.string(), z.string()).default({}),
+  /** The exact Go for a module that needs a newer one than `GO` in inputs.ts. */
+  toolchain: z
+    .string()
+    .regex(/^go\d+\.\d+\.\d+$/)
+    .optional(),
 });
 
 /**

@@ -9,7 +9,12 @@ import { ARCH, GO } from './inputs.ts';
 import type { Work } from './work.ts';
 
 /** The programs import the module, so Go has fetched it and compared it with go.sum. */
-const COPY = 'folder=$(go list -m -f {{.Dir}} "$1") && cp "$folder/$2" "/out/$3"';
+const COPY = `
+set -e
+source=$(go list -m -f {{.Dir}} "$1")/$2
+test -d "$source" || exec cp "$source" "/out/$3"
+tar --create --file="/out/$3" --directory="$source" --format=gnu --sort=name --mtime=@0 \\
+  --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX .`;
 
 export async function buildGo(work: Work, recipe: GoRecipe): Promise<void> {
   const { component, builder, draft, signal, log } = work;
@@ -20,7 +25,7 @@ export async function buildGo(work: Work, recipe: GoRecipe): Promise<void> {
   const inside: RunOptions = {
     binds: [{ from: component.folder, to: '/src' }, { from: draft, to: '/out' }, goCache, modules],
     cwd: '/src',
-    env: environment(goCache, modules),
+    env: environment(recipe, goCache, modules),
   };
   const meter = compileMeter(component.name, work.report);
   await prepare(work, recipe, inside, meter);
@@ -80,8 +85,8 @@ export function goBuildArgv(recipe: GoRecipe, name: string): string[] {
 
 //#region environment
 /** No C, one architecture level, the pinned Go whatever the builder has; a module cache that can be removed. */
-const environment = (goCache: string, modules: string): Record<string, string> => ({
-  GOTOOLCHAIN: GO,
+const environment = (recipe: GoRecipe, goCache: string, modules: string): Record<string, string> => ({
+  GOTOOLCHAIN: recipe.toolchain ?? GO,
   GOFLAGS: '-modcacherw',
   CGO_ENABLED: '0',
   GOOS: 'linux',

@@ -77,3 +77,19 @@ databases:
   files: { /: databases/root.tar, /busybox: busybox/busybox }
   entrypoint: [/bin/sh]
   user: "65534:65534"
+# The chapter "Your applications".
+metallb-controller:
+  component: metallb
+  files: { /controller: metallb/controller }
+  entrypoint: [/controller]
+  user: "65534:65534"
+metallb-speaker:
+  component: metallb
+  files: { /speaker: metallb/speaker }
+  entrypoint: [/speaker]
+  user: "0:0"
+traefik:
+  component: traefik
+  files: { /traefik: traefik/traefik }
+  entrypoint: [/traefik]
+  user: "65532:65532"

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Component } from './versions.ts';
+import { type Component, VERSIONS } from './versions.ts';
 
 /** Its folder in the mirror. */
 const folderOf = (component: Component): string =>
@@ -17,11 +17,16 @@ const folderOf = (component: Component): string =>
  */
 export const buildOf = (checkout: string, component: Component, version: string): string =>
   buildBelow(checkout, `${folderOf(component)}/${version}/`) ||
-  digestIn(join(checkout, 'software', folderOf(component), 'component.yaml'), 'debian', packageIn);
+  digestIn(join(checkout, 'software', folderOf(component), 'component.yaml'), 'debian', packageIn) ||
+  (version === VERSIONS[component]
+    ? buildBelow(checkout, `${folderOf(component)}/${version}/`, OPTIONAL)
+    : '');
+
+const OPTIONAL = 'optional.SHA256SUMS';
 
 /** The same for all images, or with '' for everything that is built. */
-export const buildBelow = (checkout: string, folder: string): string =>
-  digestIn(join(checkout, 'software', 'SHA256SUMS'), folder, pinned =>
+export const buildBelow = (checkout: string, folder: string, pins = 'SHA256SUMS'): string =>
+  digestIn(join(checkout, 'software', pins), folder, pinned =>
     pinned
       .split('\n')
       .filter(Boolean)

@@ -16,6 +16,9 @@ export const VERSIONS = {
   csi_rbd: '1.0.0',
   csi_sidecars: '6.4.1',
   keepalived: '2.3.3',
+  helm: '4.3.2',
+  metallb: '0.16.2',
+  traefik: '3.8.3',
   go: '1.26.12',
 } as const;
 

@@ -1,0 +1,9 @@
+//go:build tools
+
+// Package tools names the commands that this component builds, so that go.mod pins them and all they need.
+package tools
+
+import (
+	_ "go.universe.tf/metallb/controller"
+	_ "go.universe.tf/metallb/speaker"
+)

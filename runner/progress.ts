@@ -96,6 +96,7 @@ export function absenceWords(steps: CountedStep[], hasPlan: boolean): string {
   if (steps.length > 0 && steps.every(({ asked }) => asked)) return 'runs only when you ask';
   if (!hasPlan) return 'needs a plan';
   if (steps.some(({ when }) => when?.includes('dhcp'))) return 'needs network.devices in the plan';
+  if (steps.some(({ when }) => when?.includes('applications'))) return 'needs applications in the plan';
   if (steps.some(({ when }) => when?.includes('alerts'))) return 'needs alerts.server in the plan';
   if (steps.some(({ when }) => when?.includes('backup'))) return 'needs backup.target in the plan';
   return steps.some(({ when }) => when?.includes('several')) ? 'needs several machines' : 'nothing to run';

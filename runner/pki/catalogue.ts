@@ -3,6 +3,7 @@
  * written here. `init.ts` compares the list with the folder and makes what is missing.
  */
 import { nthAddress } from '../plan/addresses.ts';
+import { DOOR, siteNames } from '../plan/applications.ts';
 import type { Plan, PlannedMachine, Role } from '../plan/plan.ts';
 import { type Authority, type Certificate, type Copy, type Entry, PARTS, type Secret } from './entry.ts';
 
@@ -20,6 +21,7 @@ export function catalogue(plan: Plan): Entry[] {
     ...plan.machines.flatMap(machine => certificatesOf(plan, machine)),
     workstation(plan),
     metricsServer(),
+    ...(plan.applications ? [sitesAnchor(plan), sites(plan)] : []),
     person('admin', 'kfs:cluster-admins'),
     person('break-glass', 'system:masters'),
     ...secrets(),
@@ -156,6 +158,29 @@ const secrets = (): Secret[] => [
   { kind: 'secret', part: 'secrets', file: 'secrets/encryption-config.yaml', secret: 'encryption' },
   { kind: 'secret', part: 'secrets', file: 'secrets/bootstrap-token', secret: 'bootstrap-token' },
 ];
+//#endregion
+
+//#region sites
+/** What phones trust: the services CA once more, signed by itself, and limited to the domain. */
+const sitesAnchor = (plan: Plan) =>
+  certificate('services', 'services/anchor', {
+    issuer: 'services/anchor',
+    keyOf: 'services/ca',
+    commonName: `${plan.name} services CA`,
+    organization: plan.name,
+    authority: { pathLength: 0, only: { names: [plan.domain], ranges: [plan.network.subnet] } },
+    usages: ['server'],
+    ...AUTHORITY,
+  });
+
+/** Exact names. A wildcard would also fit the API and the registry. */
+const sites = (plan: Plan) =>
+  certificate('services', 'cluster/sites', {
+    issuer: 'services/ca',
+    commonName: `${DOOR}.${plan.domain}`,
+    names: siteNames(plan),
+    usages: ['server'],
+  });
 //#endregion
 
 //#region copies

@@ -44,7 +44,9 @@ export const sizeOf = (range: Range): number => range.last - range.first + 1;
 export const contains = (range: Range, address: number): boolean =>
   address >= range.first && address <= range.last;
 
-export const overlap = (one: Range, other: Range): boolean =>
+type Span = Pick<Range, 'first' | 'last'>;
+
+export const overlap = (one: Span, other: Span): boolean =>
   one.first <= other.last && other.first <= one.last;
 
 /** `255.255.255.0` for `10.0.0.0/24`. */

@@ -19,6 +19,7 @@ export function nextMachines(plan: Plan, given: Partial<WrittenMachine>[]): Writ
     plan.network.router,
     plan.network.workstation,
     plan.api.address,
+    ...(plan.applications ? [plan.applications.door] : []),
     ...plan.network.dns,
     ...plan.network.time,
     ...[...plan.machines, ...(plan.network.reservations ?? []), ...given].flatMap(
@@ -38,7 +39,7 @@ export function nextMachines(plan: Plan, given: Partial<WrittenMachine>[]): Writ
       ...(data.length > 0 ? (['storage'] as const) : []),
       'node',
     ];
-    const address = machine.address ?? freeAfter(plan.network, before, taken);
+    const address = machine.address ?? freeAfter(plan, before, taken);
     taken.add(address);
     joined.push({
       name: machine.name ?? nextName(before, others),
@@ -75,16 +76,17 @@ function nextName(before: WrittenMachine[], others: Partial<WrittenMachine>[]): 
 }
 
 function freeAfter(
-  { subnet, devices }: Plan['network'],
+  { network: { subnet, devices }, applications }: Plan,
   before: WrittenMachine[],
   taken: Set<string>,
 ): string {
   const range = parseRange(subnet)!;
-  const reserved = parseSpan(devices);
+  const spans = [devices, applications?.addresses].flatMap(text => parseSpan(text) ?? []);
   // A mistyped address of another new machine gets its own message when the plan is checked.
   const last = before.findLast(({ address }) => contains(range, parseAddress(address) ?? -1))!.address;
   for (let address = parseAddress(last)! + 1; address < range.last; address += 1) {
-    if (reserved && address >= reserved.first && address <= reserved.last) address = reserved.last;
+    const reserved = spans.find(span => address >= span.first && address <= span.last);
+    if (reserved) address = reserved.last;
     else if (!taken.has(formatAddress(address))) return formatAddress(address);
   }
   throw new KfsError('usage', `there is no free address after ${last} in ${subnet}`, {

@@ -61,6 +61,9 @@ export interface Plan {
   };
   backup?: { target: string; hour: number } | undefined;
   alerts?: { server: string; email?: string | undefined; hour: number } | undefined;
+  applications?:
+    | { door: string; addresses: string; sites: { name: string; namespace: string }[] }
+    | undefined;
   /** In order; the first is the one that is brought up alone. */
   machines: PlannedMachine[];
 }

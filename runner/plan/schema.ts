@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { alerts } from './alerts.ts';
+import { applications } from './applications.ts';
 import { backup } from './backup.ts';
 import {
   address,
@@ -178,6 +179,7 @@ const written = z
     ssh,
     backup,
     alerts,
+    applications,
     machines: z
       .array(machine)
       .min(1, say('the plan has no machine', 'describe at least one (`kfs plan init` asks for the details)'))

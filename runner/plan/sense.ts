@@ -1,4 +1,5 @@
 /** Does a plan of the right form make sense? Each rule says what is wrong, at which field, and what to do. */
+import { applicationRules } from './applications.ts';
 import { backupRule } from './backup.ts';
 import type { Draft, Finding } from './rule.ts';
 import { addressRules } from './sense-addresses.ts';
@@ -7,6 +8,11 @@ import { rangeRules } from './sense-ranges.ts';
 import { reservationRules } from './sense-reservations.ts';
 
 export const senseFindings = (draft: Draft): Finding[] =>
-  [...rangeRules, ...addressRules, ...machineRules, ...reservationRules, backupRule].flatMap(rule =>
-    rule(draft),
-  );
+  [
+    ...rangeRules,
+    ...addressRules,
+    ...machineRules,
+    ...reservationRules,
+    backupRule,
+    ...applicationRules,
+  ].flatMap(rule => rule(draft));

@@ -6,6 +6,7 @@
 import { CHECKOUT, type StatePaths } from '../state.ts';
 import { netmaskOf, nthAddress } from './addresses.ts';
 import { ALERTS_HOUR } from './alerts.ts';
+import { siteNames, siteNamespaces } from './applications.ts';
 import { BACKUP_HOUR } from './backup.ts';
 import { buildBelow, buildOf } from './builds.ts';
 import { type Plan, type PlannedMachine, ROLES, subjectsOf } from './plan.ts';
@@ -21,9 +22,10 @@ export type VariableScope = 'cluster' | 'machine' | 'workstation';
  * - `location`: where the runner has its files, or who serves the mirror. No step becomes stale.
  * - `build`: the version or build of a program. Only the steps that use the variable do, not those that build on them.
  * - `count`: a number that follows from how many machines there are. As for `build`.
+ * - `sites`: the web sites, or their namespaces. As for `build`.
  * - `machines`: a list of machines. As for `build`, if machines were only added or only removed.
  */
-export type Contents = 'location' | 'build' | 'count' | 'machines';
+export type Contents = 'location' | 'build' | 'count' | 'sites' | 'machines';
 
 export interface Variable {
   name: string;
@@ -130,6 +132,28 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
   cluster('KFS_ALERTS_EMAIL', 'their e-mail address; empty for ntfy', plan => plan.alerts?.email ?? ''),
   cluster('KFS_ALERTS_HOUR', 'the hour of the daily message, in UTC', plan =>
     String(plan.alerts?.hour ?? ALERTS_HOUR),
+  ),
+  cluster(
+    'KFS_DOOR_ADDRESS',
+    'the address of all web sites; empty without applications',
+    plan => plan.applications?.door ?? '',
+  ),
+  cluster(
+    'KFS_BALANCER_ADDRESSES',
+    'the first and the last address for other Services of the type LoadBalancer, with a hyphen between them',
+    plan => plan.applications?.addresses ?? '',
+  ),
+  holding(
+    'sites',
+    cluster('KFS_SITES', "the full names of the web sites, with the front door's own, a list", plan =>
+      siteNames(plan).join(' '),
+    ),
+  ),
+  holding(
+    'sites',
+    cluster('KFS_SITE_NAMESPACES', 'their namespaces, each once, a list', plan =>
+      siteNamespaces(plan).join(' '),
+    ),
   ),
   cluster('KFS_FIRST', 'the name of the first machine, which starts the cluster alone', plan =>
     subjectsOf(plan, 'first').join(''),

@@ -14,7 +14,7 @@ const manifest = await compileBook(CHECKOUT);
 const chapters = manifest.chapters.map(({ slug }) => slug);
 const FIRST = chapters.indexOf('one-machine/node');
 
-/** With the fields that the chapters on DHCP, backups, and alerts need. */
+/** With the fields that the chapters on DHCP, backups, alerts, and applications need. */
 function planOf(...roles: Role[][]): Plan {
   const plan = testPlan(...roles);
   return {
@@ -22,6 +22,7 @@ function planOf(...roles: Role[][]): Plan {
     network: { ...plan.network, devices: '10.0.0.100-10.0.0.200' },
     backup: { target: 'rest:http://10.0.0.2/lab', hour: 3 },
     alerts: { server: 'http://10.0.0.2/lab', hour: 8 },
+    applications: { door: '10.0.0.210', addresses: '10.0.0.211-10.0.0.219', sites: [] },
   };
 }
 const [one, three, four] = [planOf(ALL), planOf(ALL, ALL, ALL), planOf(ALL, ALL, ALL, WORKER)];

@@ -16,6 +16,7 @@ const MEETS: Record<Condition, (plan: Plan) => boolean> = {
   dhcp: plan => Boolean(plan.network.devices),
   backup: plan => plan.backup !== undefined,
   alerts: plan => plan.alerts !== undefined,
+  applications: plan => plan.applications !== undefined,
 };
 
 export const unmetCondition = ({ when }: Pick<Step, 'when'>, plan: Plan | null): Condition | undefined =>

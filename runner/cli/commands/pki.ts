@@ -61,7 +61,7 @@ async function make(command: Command, parts: string[], flags: MakeFlags, due: bo
   assertHere(paths.journal);
   const plan = loadPlan(paths.plan);
   const options: Options = { due, all: flags.all ?? false };
-  if (due) options.later = await (await import('../../lab/clock.ts')).daysAhead(paths, plan);
+  options.later = await (await import('../../lab/clock.ts')).daysAhead(paths, plan);
   if (parts.length > 0) options.parts = parts.map(knownPart);
   if (flags.machine !== undefined)
     options.machine = known(

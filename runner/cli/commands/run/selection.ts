@@ -59,6 +59,10 @@ function refuseNothing(runner: Runner, { what, subjects }: Selection, steps: Ste
     throw new KfsError('usage', `${named.id} is for a cluster that sends alerts`, {
       next: 'add `alerts.server` to the plan, or run `kfs lab alerts`',
     });
+  if (condition === 'applications')
+    throw new KfsError('usage', `${named.id} is for a cluster with addresses for applications`, {
+      next: 'add `applications` to the plan, or run `kfs lab applications`',
+    });
   const its = subjectsOfStep(named, plan);
   const wanted = subjects ? `not for ${subjects.join(', ')}` : `but the plan has no such machine`;
   throw new KfsError('usage', `${named.id} is for ${its.join(', ') || named.for || named.on}, ${wanted}`, {

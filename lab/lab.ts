@@ -11,6 +11,7 @@ import { heldStill } from './checkpoints/running.ts';
 import { type About, CheckpointStore, type StateParts } from './checkpoints/states.ts';
 import { blank, ensureDisks, needLabSpace, refuseOtherSizes } from './disks.ts';
 import { type Engine, engineOf, ensureFirmware } from './engine.ts';
+import { resumeForwards } from './forwards.ts';
 import { type Action, ask, type LabStatus } from './keeper/protocol.ts';
 import { keeperPid, reloadFirewall, startKeeper, stopKeeper } from './launch.ts';
 import { readBootFile } from './machine/boot.ts';
@@ -110,10 +111,11 @@ export class Lab {
 
   /** The lab works without them, and the command that switches one on again needs a lab that is up. */
   private async resumeServers(report: Report): Promise<void> {
-    for (const server of serversOf(this.paths))
-      await server
-        .resume(await this.insidePid())
-        .catch(error => report({ phase: 'servers', done: 1, total: 1, text: formatError(error) }));
+    const keeper = await this.insidePid();
+    const tell = (error: unknown) =>
+      report({ phase: 'servers', done: 1, total: 1, text: formatError(error) });
+    for (const server of serversOf(this.paths)) await server.resume(keeper).catch(tell);
+    await Promise.all(resumeForwards(this.paths, keeper).map(resumed => resumed.catch(tell)));
   }
 
   /** Adapts a running lab to `spec`. Returns undefined if that takes a restart. */

@@ -13,6 +13,8 @@ export interface LabPaths {
   saves: string;
   /** A directory for each server of the household. Neither restoring nor erasing changes them. */
   servers: string;
+  /** The ports on the host's loopback that lead into the lab. */
+  forwards: string;
   /** What a restore prepares before it puts anything in its place. */
   restoring: string;
   /** Held by who changes the lab as a whole: brings it up, saves, restores. */
@@ -54,6 +56,7 @@ export function labPaths(dir: string, run: string = runFolder(resolve(dir))): La
     machines: at('machines'),
     saves: at('saves'),
     servers: at('servers'),
+    forwards: at('forwards.json'),
     restoring: at('restore.draft'),
     upLock: at('up.lock'),
     disksLock: at('disks.lock'),

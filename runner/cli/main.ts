@@ -18,6 +18,7 @@ export const COMMANDS: Record<string, () => Promise<{ register(program: Command)
   check: () => import('./commands/check.ts'),
   accept: () => import('./commands/accept.ts'),
   cis: () => import('./commands/cis.ts'),
+  kubeconfig: () => import('./commands/kubeconfig.ts'),
   backup: () => import('./commands/backup.ts'),
   restore: () => import('./commands/restore.ts'),
   upgrade: () => import('./commands/upgrade.ts'),

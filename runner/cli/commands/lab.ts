@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 import { probe } from '../../../lab/probe.ts';
 import { globals } from '../context.ts';
+import { registerApplications } from './lab/applications.ts';
 import { registerBack } from './lab/back.ts';
 import { registerLifecycle } from './lab/lifecycle.ts';
 import { registerMachines } from './lab/machines.ts';
@@ -18,6 +19,7 @@ export function register(program: Command): void {
   registerMachines(lab);
   registerSaves(lab);
   registerServers(lab);
+  registerApplications(lab);
   lab
     .command('probe')
     .description("show what this host allows, what it doesn't, and what you can do about it")

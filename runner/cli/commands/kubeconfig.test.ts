@@ -1,0 +1,55 @@
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { parse } from 'yaml';
+import { replaceFile } from '../../../base/replace-file.ts';
+import { parsePlan } from '../../plan/load.ts';
+import { ONE } from '../../plan/testing/plans.ts';
+import { CHECKOUT } from '../../state.ts';
+
+const state = mkdtempSync(join(tmpdir(), "kfs kubeconfig's-"));
+after(() => rmSync(state, { recursive: true, force: true }));
+writeFileSync(join(state, 'cluster.yaml'), ONE);
+const { api } = parsePlan(ONE, 'cluster.yaml').plan!;
+
+const kubeconfig = (...words: string[]) =>
+  spawnSync(
+    process.execPath,
+    [join(CHECKOUT, 'runner/cli/main.ts'), '--state', state, 'kubeconfig', ...words],
+    {
+      encoding: 'utf8',
+    },
+  );
+
+test('without keys, it names the missing one', () => {
+  assert.match(kubeconfig().stderr, /kubernetes\/ca.crt is missing/);
+});
+
+test('a shell that evaluates the output finds a private file that names the keys', () => {
+  for (const file of ['kubernetes/ca.crt', 'people/admin.crt', 'people/admin.key'])
+    replaceFile(join(state, 'pki', file), 'SECRET');
+  const { stdout: file } = spawnSync('sh', ['-c', `${kubeconfig().stdout}printf %s "$KUBECONFIG"`]);
+  const text = readFileSync(file, 'utf8');
+  const { clusters, users } = parse(text);
+  assert.equal(statSync(file).mode & 0o777, 0o600);
+  assert.equal(clusters[0].cluster.server, `https://${api.address}:6443`);
+  assert.equal(clusters[0].cluster['tls-server-name'], api.name);
+  assert.equal(readFileSync(users[0].user['client-key'], 'utf8'), 'SECRET');
+  assert.doesNotMatch(text, /SECRET/);
+  assert.equal(JSON.parse(kubeconfig('--json').stdout).file, String(file));
+});
+
+test('it overwrites nothing', () => {
+  const file = join(state, 'mine');
+  writeFileSync(file, 'mine');
+  for (const taken of [file, state]) {
+    const { status, stdout, stderr } = kubeconfig(taken);
+    assert.notEqual(status, 0);
+    assert.equal(stdout, '');
+    assert.match(stderr, /exists, and has other contents/);
+  }
+  assert.equal(readFileSync(file, 'utf8'), 'mine');
+});

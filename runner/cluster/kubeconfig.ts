@@ -1,0 +1,53 @@
+/** A kubeconfig for programs that know nothing of the book. */
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { stringify } from 'yaml';
+import { KfsError } from '../../base/errors.ts';
+import { ofLab, type Plan } from '../plan/plan.ts';
+import type { StatePaths } from '../state.ts';
+
+/** A lab's port belongs to that lab, so its file stays out of saved chapters, which other labs restore. */
+export const defaultKubeconfig = (paths: StatePaths, plan: Plan): string =>
+  join(ofLab(plan) ? paths.lab : paths.root, 'kubeconfig');
+
+/** The file names the keys instead of containing them, so it holds no secret, and stays valid after a renewal. */
+export function renderKubeconfig(paths: StatePaths, { name, api }: Plan, server: string): string {
+  const inPki = (file: string): string => {
+    const path = join(paths.pki, file);
+    if (existsSync(path)) return path;
+    throw new KfsError('pki-refused', `${path} is missing`, {
+      next: 'follow the chapter "Security roots of trust", or restore your keys with `kfs pki restore`',
+    });
+  };
+  const user = `admin@${name}`;
+  const cluster = {
+    server,
+    'tls-server-name': api.name,
+    'certificate-authority': inPki('kubernetes/ca.crt'),
+  };
+  const keys = { 'client-certificate': inPki('people/admin.crt'), 'client-key': inPki('people/admin.key') };
+  return stringify({
+    apiVersion: 'v1',
+    kind: 'Config',
+    clusters: [{ name, cluster }],
+    users: [{ name: user, user: keys }],
+    contexts: [{ name: user, context: { cluster: name, user } }],
+    'current-context': user,
+  });
+}
+
+/** Never replaces a file. One that has this text already is no mistake. */
+export function createKubeconfig(file: string, text: string): void {
+  try {
+    if (existsSync(file) && readFileSync(file, 'utf8') === text) return;
+    mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
+    writeFileSync(file, text, { flag: 'wx', mode: 0o600 });
+  } catch (cause) {
+    const { code } = cause as NodeJS.ErrnoException;
+    if (existsSync(file))
+      throw new KfsError('refused', `${file} exists, and has other contents`, {
+        next: 'delete it, or name another file. KUBECONFIG can list several, with colons between them',
+      });
+    throw new KfsError('refused', `${file} can't be written (${code})`, { next: 'name another file', cause });
+  }
+}

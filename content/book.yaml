@@ -25,7 +25,7 @@ procedures:
      restore-ready]
   renew:
     [renew-issue, etcd-keys, base-services-ca, base-registry-keys, control-keys, node-keys, renew-kubelets,
-     node-metrics, renew-in-use, backup-keys]
+     node-metrics, apps-certificate, apps-certificate-status, renew-in-use, backup-keys]
   replace-disk: [disk-forget, ceph-osd-former, ceph-osd, ceph-osd-key, disk-copies]
   shutdown: [shutdown-all]
   # `kfs upgrade` puts these around the stale steps. Those of `upgrade-down` go first when Kubernetes gets older.
@@ -308,6 +308,28 @@ parts:
           - slug: upgrades-drills
             title: When the new root fails
             ends: A machine has gone back to its old root three times, without your help.
+      - slug: applications
+        title: Your applications
+        ends: A real application answers at its own name, for every device in your home.
+        pages:
+          - slug: applications-addresses
+            title: Addresses for Services
+            ends: A Service has an address in your network.
+          - slug: applications-door
+            title: The front door
+            ends: The door answers with a certificate that you can verify.
+          - slug: applications-names
+            title: Names and trust
+            ends: Your devices find your sites, and trust your CA for one domain.
+          - slug: applications-own
+            title: Your own image
+            ends: An image of your own runs as a web site.
+          - slug: applications-news
+            title: A real application
+            ends: You have logged in to Miniflux.
+          - slug: applications-drills
+            title: What your sites survive
+            ends: The application has survived a power failure, and has come back from the backup.
       - slug: the-year
         title: From here on
         ends: You know what your cluster needs from you, and when.

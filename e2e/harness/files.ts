@@ -37,6 +37,7 @@ const NAMED = {
     'lab/firmware.test.ts',
     'e2e/living/restore-claim.test.ts',
     'e2e/living/spare-root.test.ts',
+    'e2e/living/front-door.test.ts',
   ],
   network: ['lab/pxe.test.ts', 'lab/welcome.test.ts'],
 };

@@ -4,6 +4,7 @@ import type { HostPackage } from '../../base/host-packages.ts';
 const named = (name: string, probe: string, why: string): HostPackage => ({ package: name, probe, why });
 
 export const CHROMIUM = named('chromium', process.env.CHROMIUM ?? 'chromium', 'a real browser for the pages');
+export const CERTUTIL = named('libnss3-tools', 'certutil', 'gives Chromium a CA to trust');
 export const POPPLER = named('poppler-utils', 'pdfinfo', 'reads the printed book');
 export const SHELLCHECK = named('shellcheck', 'shellcheck', "kfs lint looks at every step's shell with it");
 export const PYFLAKES = named(

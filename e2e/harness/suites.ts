@@ -11,6 +11,7 @@ import { machinesSuite, threeSuite } from '../book/machines.ts';
 import { pcSuite, workersSuite } from '../book/workers.ts';
 import { byHandSuite } from '../by-hand/suite.ts';
 import { killedSuite } from '../killed/suite.ts';
+import { applicationsSuite } from '../living/applications.ts';
 import { restoredSuite } from '../living/restored.ts';
 import { rollingSuite } from '../living/rolling.ts';
 import { mistakesSuite } from '../mistakes/suite.ts';
@@ -156,5 +157,6 @@ export const SUITES: Suite[] = [
   agedSuite,
   restoredSuite,
   rollingSuite,
+  applicationsSuite,
   upgradedSuite,
 ];

@@ -20,6 +20,8 @@ stand_in systemctl 'cat /run/test/unit-state 2> /dev/null || true'`;
 export const steps = (...ids: string[]): string =>
   ids.map(id => stepById(book, id).text.replaceAll(/(?<![\w.])\/etc\//g, '/run/etc/')).join('');
 
+export const checks = (id: string): string => stepById(book, id).check?.text ?? '';
+
 /** Returns the lines that the script prints. `stand_in NAME TEXT` installs a program that exists only in a cluster. */
 export async function onMachine(script: string, env: Record<string, string>): Promise<string[]> {
   const namespaces = [

@@ -39,5 +39,10 @@ test('each certificate that a renewal replaces, and that is not for the workstat
 });
 
 test('a renewed authority is carried to those who trust it', () => {
-  assert.deepEqual(ids(['services/ca.crt']), ['base-services-ca', 'node-metrics']);
+  assert.deepEqual(ids(['services/ca.crt']), [
+    'base-services-ca',
+    'node-metrics',
+    'apps-crane',
+    'apps-certificate',
+  ]);
 });

@@ -18,7 +18,8 @@ import { runProcedure, unsaved } from './run.ts';
 import { operatorOf } from './testing/operator.ts';
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
-const three = testPlan(ALL, ALL, ALL);
+const applications = { door: '10.0.0.210', addresses: '10.0.0.211-10.0.0.219', sites: [] };
+const three = { ...testPlan(ALL, ALL, ALL), applications };
 const manifest = await compileBook(CHECKOUT);
 const finished = new Simulation(manifest, three);
 await finished.run({ what: [], drills: true });

@@ -40,6 +40,9 @@ const AGAIN: Record<string, string[]> = {
   KFS_BUILD_LOCAL_PATH_PROVISIONER: ['storage-provisioner'],
   KFS_BUILD_CSI_RBD: ['storage-driver-digests', 'storage-driver-unit', 'storage-sidecars'],
   KFS_BUILD_CSI_SIDECARS: ['storage-snapshot-kinds', 'storage-sidecars'],
+  KFS_BUILD_HELM: [],
+  KFS_BUILD_METALLB: [],
+  KFS_BUILD_TRAEFIK: [],
 };
 
 let book: Manifest;
@@ -78,6 +81,24 @@ test('a rebuilt program that only several machines need is installed and started
   story.values({ ...values, KFS_BUILD_KEEPALIVED: 'second' });
   const onEach = ['scale-keepalived', 'scale-keepalived-digests', 'scale-keepalived-program'];
   assert.deepEqual(stale().sort(), [...onEach, ...onEach, ...onEach, 'scale-keepalived-build'].sort());
+});
+
+const APPLICATIONS = { door: '10.0.0.210', addresses: '10.0.0.211-10.0.0.219', sites: [] };
+
+test('a rebuilt Traefik, or a new site, repeats only the steps of the front door', () => {
+  const { story, stale } = finished({ ...PLAN, applications: APPLICATIONS });
+  const values = Object.fromEntries(BUILDS.map(name => [name, 'first']));
+  story.values({ ...values, KFS_BUILD_TRAEFIK: 'second' });
+  assert.deepEqual(stale(), ['apps-build', 'apps-images', 'apps-gateway-kinds', 'apps-door']);
+  story.values({ ...values, KFS_SITES: 'photos.home', KFS_SITE_NAMESPACES: 'photos' });
+  assert.deepEqual(stale(), [
+    'apps-door-rights',
+    'apps-certificate',
+    'apps-certificate-status',
+    'apps-door',
+    'apps-names',
+    'apps-names-answer',
+  ]);
 });
 
 test('when these were done again, nothing is left to do', () => {

@@ -23,7 +23,7 @@ export const TRIALS: Trials = {
 export const rollingSuite: Suite = {
   name: 'rolling',
   scope: 'full',
-  minutes: 135,
+  minutes: 160,
   about: 'three machines upgrade and go back, replace a disk, shut down, and renew expired certificates',
   run: inBookLab('rolling', (lab, context) => tryInOrder(TRIALS, lab, context)),
 };

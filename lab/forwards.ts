@@ -3,7 +3,6 @@
  * the lab, and start with it again at the same port.
  */
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -11,6 +10,7 @@ import { z } from 'zod';
 import { KfsError } from '../base/errors.ts';
 import { readJsonIfIntact } from '../base/json-file.ts';
 import { replaceFile } from '../base/replace-file.ts';
+import { notedPid } from './noted-process.ts';
 import type { LabPaths } from './paths.ts';
 import { insideLabArgv } from './ssh.ts';
 
@@ -64,16 +64,8 @@ async function listen(port: number): Promise<Server> {
 
 const pidFile = (paths: LabPaths, { outside }: Forward): string => join(paths.run, `${outside}.forward`);
 
-/** After a crash, another process may have the number that was noted. */
-function isRunning(paths: LabPaths, keeperPid: string, known: Forward): boolean {
-  try {
-    const pid = Number(readFileSync(pidFile(paths, known), 'utf8'));
-    const words = readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0');
-    return words.includes(keeperPid) && words.includes(known.address);
-  } catch {
-    return false;
-  }
-}
+const isRunning = (paths: LabPaths, keeperPid: string, known: Forward): boolean =>
+  notedPid(pidFile(paths, known), [keeperPid, known.address]) !== undefined;
 
 /** A socket stays in the network in which it was created, so the forwarder has one foot in each. */
 async function handOver(paths: LabPaths, keeperPid: string, to: Forward, listener: Server): Promise<void> {

@@ -2,7 +2,7 @@
  * Servers that a household has beside its cluster, such as the one for backups. They listen at the workstation's address
  * inside the lab, end with the lab, and start with it again until they're switched off.
  */
-import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
@@ -11,6 +11,7 @@ import { KfsError } from '../base/errors.ts';
 import { findProgram } from '../base/host-packages.ts';
 import { readJsonIfIntact } from '../base/json-file.ts';
 import { replaceFile } from '../base/replace-file.ts';
+import { notedPid } from './noted-process.ts';
 import type { LabPaths } from './paths.ts';
 import { insideLabArgv } from './ssh.ts';
 
@@ -79,15 +80,9 @@ export class LabServer {
     });
   }
 
-  /** The number of its process group. After a crash, another process may have the number that was noted. */
+  /** The number of its process group. */
   #pid(): number | undefined {
-    try {
-      const pid = Number(readFileSync(this.#pidFile, 'utf8'));
-      const words = readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0');
-      return words.includes(`--chdir=${this.folder}`) ? pid : undefined;
-    } catch {
-      return undefined;
-    }
+    return notedPid(this.#pidFile, [`--chdir=${this.folder}`]);
   }
 }
 

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { chromium, type Page } from 'playwright-core';
-import { findProgram } from '../../base/host-packages.ts';
 import { openDoor } from '../../runner/lab/applications.ts';
+import { chromiumPath } from '../../runner/publish/pdf/chromium.ts';
 import type { StatePaths } from '../../runner/state.ts';
 
 /** Each visit has a new profile. Without `trusts`, it lacks the anchor. */
@@ -19,7 +19,7 @@ export async function loggedIn<T>(
   try {
     if (trusts) await importAnchor(home, join(paths.pki, 'services/anchor.crt'));
     await using browser = await chromium.launch({
-      executablePath: process.env.CHROMIUM ?? findProgram('chromium') ?? 'chromium',
+      executablePath: chromiumPath(),
       args: [`--host-resolver-rules=MAP *.${domain} ${door}, MAP * ~NOTFOUND`, '--no-proxy-server'],
       env: { HOME: home, PATH: process.env.PATH ?? '' },
     });

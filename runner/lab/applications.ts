@@ -4,8 +4,8 @@ import { type Forward, forward, LOOPBACK } from '../../lab/forwards.ts';
 import { Lab } from '../../lab/lab.ts';
 import { nthAddress } from '../plan/addresses.ts';
 import { siteNames } from '../plan/applications.ts';
-import { editPlan, planDigest, savePlan } from '../plan/edit.ts';
-import { loadPlan, readPlanText } from '../plan/load.ts';
+import { setInPlan } from '../plan/edit.ts';
+import { loadPlan } from '../plan/load.ts';
 import { ofLab, type Plan } from '../plan/plan.ts';
 import type { StatePaths } from '../state.ts';
 
@@ -36,10 +36,6 @@ export async function openDoor(
     });
   const applications = before.applications ?? applicationsFor(before);
   const door = await open(paths, { address: applications.door, port: 443, outside: 8443 });
-  if (!before.applications) {
-    const seen = readPlanText(paths.plan);
-    const { text } = editPlan(seen, [{ path: ['applications'], value: applications }], paths.plan);
-    savePlan(paths.plan, text, planDigest(seen));
-  }
+  if (!before.applications) setInPlan(paths.plan, ['applications'], applications);
   return { door, domain: before.domain, sites: siteNames({ ...before, applications }) };
 }

@@ -7,8 +7,8 @@ import { Lab, type Report } from '../../lab/lab.ts';
 import { LabServer } from '../../lab/servers.ts';
 import { insideLabArgv } from '../../lab/ssh.ts';
 import { builtFile } from '../../software/built-file.ts';
-import { editPlan, planDigest, savePlan } from '../plan/edit.ts';
-import { loadPlan, readPlanText } from '../plan/load.ts';
+import { setInPlan } from '../plan/edit.ts';
+import { loadPlan } from '../plan/load.ts';
 import { ofLab, type Plan } from '../plan/plan.ts';
 import type { StatePaths } from '../state.ts';
 
@@ -90,15 +90,10 @@ export async function setServer(
       ...kind.options(`${address}:${port}`, state),
     ];
     await server.switchOn(keeperPid, { argv, address, port });
-    if (!kind.named(plan)) addToPlan(paths.plan, field, value);
+    if (!kind.named(plan)) setInPlan(paths.plan, [field[0]], { [field[1]]: value });
   }
   const inPlan = kind.named(loadPlan(paths.plan)) === value;
   return { state, folder: server.folder, field: field.join('.'), value, inPlan };
-}
-
-function addToPlan(file: string, [section, key]: Kind['field'], value: string): void {
-  const seen = readPlanText(file);
-  savePlan(file, editPlan(seen, [{ path: [section], value: { [key]: value } }], file).text, planDigest(seen));
 }
 
 /** `time` is in seconds since 1970. */

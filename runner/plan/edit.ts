@@ -64,6 +64,12 @@ export function savePlan(file: string, text: string, seen: string): void {
   });
 }
 
+/** Sets one field in the file. */
+export function setInPlan(file: string, path: PlanPath, value: unknown): void {
+  const seen = readPlanText(file);
+  savePlan(file, editPlan(seen, [{ path, value }], file).text, planDigest(seen));
+}
+
 /** Writes a first plan. Refuses if another one has appeared, for example while a person answered questions. */
 export function createPlan(file: string, text: string, mode: number): void {
   withPlanLock(file, () => {

@@ -13,10 +13,12 @@ export const PRINTER_PACKAGES = [
 export const ensurePrinter = (say?: (text: string) => void): Promise<void> =>
   ensurePackages(PRINTER_PACKAGES, say);
 
+export const chromiumPath = (): string => process.env.CHROMIUM ?? findProgram(PROGRAM) ?? PROGRAM;
+
 /** It closes when the signal comes, and whatever it was doing fails. */
 export async function openChromium(signal: AbortSignal): Promise<Browser> {
   signal.throwIfAborted();
-  const executablePath = process.env.CHROMIUM ?? findProgram(PROGRAM) ?? PROGRAM;
+  const executablePath = chromiumPath();
   const handlers = { handleSIGINT: false, handleSIGTERM: false, handleSIGHUP: false };
   const browser = await chromium.launch({ executablePath, ...handlers }).catch(error => {
     throw new KfsError('host-unsupported', `Chromium doesn't start\n${(error as Error).message}`, {

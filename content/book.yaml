@@ -330,6 +330,9 @@ parts:
           - slug: applications-drills
             title: What your sites survive
             ends: The application has survived a power failure, and has come back from the backup.
+          - slug: applications-conformance
+            title: Is it a Gateway?
+            ends: Your build of Traefik has passed the Gateway API's tests for HTTP.
       - slug: the-year
         title: From here on
         ends: You know what your cluster needs from you, and when.

@@ -11,6 +11,7 @@ test('what is optional is made only when it is named', () => {
   assert.deepEqual(optional, [
     'csi-sanity',
     'databases',
+    'gateway-conformance',
     'helm',
     'keepalived',
     'kubernetes-e2e',

@@ -31,6 +31,7 @@ const NOT_IN_PLAN = [
   'rest-server',
   'ntfy',
   'miniflux',
+  'gateway-conformance',
 ];
 
 /** Small programs of this project, which are no one's module. */

@@ -1,19 +1,33 @@
 /** Slow: the chapter "Your applications" on one machine, and after the cluster has grown to three. */
+import { X509Certificate } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setInPlan } from '../../runner/plan/edit.ts';
+import { loadPlan } from '../../runner/plan/load.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import { CERTUTIL, CHROMIUM } from '../harness/packages.ts';
 import type { Suite } from '../harness/suite.ts';
+import { neededUpTo } from './needed-steps.ts';
 import { type Household, lacking, type Trials, tryInOrder } from './trials.ts';
 import { addCategory, categories, loggedIn } from './visitor.ts';
 
-const CHAPTER = 'living-with-it/applications';
+const UP_TO_THE_DRILLS = ['--from', 'apps-cluster', '--to', 'apps-news-store'];
+const CONFORMANCE = ['apps-conformance-start', 'apps-conformance', 'apps-conformance-end'];
 const TITLE = 'From the browser';
 
+/** curl's options for a door that learns of a change a moment after the API does. */
+const PATIENTLY = ['--retry', '10', '--retry-delay', '2', '--retry-all-errors'];
+
 export const TRIALS: Trials = {
-  'one machine takes a backup': takeBackup,
+  'one machine takes a backup': begin,
   'the chapter runs up to its drills, and a second run changes nothing': runChapter,
   'Chromium logs in only if it has the anchor, and stores a category': store,
   'the category outlives the drills': runDrills,
-  'the cluster grows to three machines, and the category outlives their drills': grow,
+  'a new site takes a line in the plan, a route, and one run': addSite,
+  "a machine reports the end of the sites' certificate, and the door serves the renewed one": renew,
+  'Traefik passes the conformance tests for HTTP': conform,
+  'the cluster grows to three machines, and a second run changes nothing': grow,
+  'the category outlives the drills of three machines': runDrills,
 };
 
 export const applicationsSuite: Suite = {
@@ -25,19 +39,22 @@ export const applicationsSuite: Suite = {
   run: inBookLab('applications', (lab, context) => tryInOrder(TRIALS, lab, context)),
 };
 
-async function takeBackup(household: Household): Promise<string[]> {
+async function begin(household: Household): Promise<string[]> {
   await household.begin();
   await household.kfs('lab', 'backups');
+  await setUpBackups(household);
+  return household.changes();
+}
+
+async function setUpBackups(household: Household): Promise<void> {
   await household.kfs('run', '--from', 'backup-cluster', '--to', 'backup-status');
   await household.kfs('run', 'restore-claims', 'restore-volume-command', 'restore-claim-command');
-  return household.changes();
 }
 
 async function runChapter(household: Household): Promise<string[]> {
   await household.kfs('lab', 'applications');
-  const steps = ['--from', 'apps-cluster', '--to', 'apps-news-store'];
-  await household.steps('run', ...steps, '--prove');
-  await household.kfs('run', ...steps, '--twice');
+  await household.steps('run', ...UP_TO_THE_DRILLS, '--prove');
+  await household.kfs('run', ...UP_TO_THE_DRILLS, '--twice');
   return household.changes();
 }
 
@@ -48,15 +65,54 @@ async function store({ lab: { paths } }: Household): Promise<string[]> {
 }
 
 async function runDrills(household: Household): Promise<string[]> {
-  await household.steps('run', `${CHAPTER}-drills`, '--force');
+  await household.steps('run', '--from', 'apps-knock', '--to', 'apps-drill-restore', '--force');
   return lacking(await loggedIn(household.lab.paths, categories), new RegExp(TITLE));
+}
+
+async function addSite(household: Household): Promise<string[]> {
+  const { paths } = household.lab;
+  const { domain, applications } = loadPlan(paths.plan);
+  const sites = [...applications!.sites, { name: 'again', namespace: 'hello' }];
+  setInPlan(paths.plan, ['applications', 'sites'], sites);
+  const rule = `--rule=again.${domain}/*=hello:80`;
+  await household.lab.kubectl('create', 'ingress', 'again', '--namespace=hello', rule);
+  await household.kfs('run', '--stale');
+  await household.kfs('run', 'apps-names-answer', '--force');
+  return lacking(await household.program('visit', 'again', ...PATIENTLY), /your own image/);
+}
+
+async function renew(household: Household): Promise<string[]> {
+  const warned = await household.lab.root(`
+    openssl req -x509 -newkey ed25519 -noenc -keyout /dev/null -subj /CN=soon -days 59 -out /etc/kfs/sites.crt
+    kfs-status || true`);
+  const before = await servedFingerprint(household);
+  await household.steps('renew');
+  const issued = new X509Certificate(readFileSync(join(household.lab.paths.pki, 'cluster/sites.crt')));
+  const served = await servedFingerprint(household);
+  return [
+    ...lacking(warned, /^BAD +certificates/m),
+    ...(served !== before && served === issued.fingerprint256 ? [] : ['the door serves an old certificate']),
+    ...(await household.whenWell('health')),
+  ];
+}
+
+async function servedFingerprint(household: Household): Promise<string> {
+  const told = await household.program('visit', 'front-door', '--write-out', '%{certs}');
+  return new X509Certificate(told.slice(told.indexOf('-----BEGIN'))).fingerprint256;
+}
+
+async function conform(household: Household): Promise<string[]> {
+  await household.steps('run', ...CONFORMANCE);
+  return household.changes();
 }
 
 async function grow(household: Household): Promise<string[]> {
   await household.kfs('plan', 'add', '2');
   await household.kfs('lab', 'up', '--closed', '--no-power');
-  await household.kfs('run', '--to', 'scale-budgets', '--destroy', 'n2', 'n3');
-  await household.kfs('run', '--from', 'backup-cluster', '--to', 'backup-status');
-  await household.kfs('run', 'restore-claims', 'restore-volume-command', 'restore-claim-command');
-  return [...(await runChapter(household)), ...(await runDrills(household))];
+  const ids = await neededUpTo('many-machines/scale-out-volumes');
+  await household.kfs('run', ...ids, '--destroy', 'n2', 'n3');
+  await setUpBackups(household);
+  await household.steps('run', ...UP_TO_THE_DRILLS);
+  await household.kfs('run', ...UP_TO_THE_DRILLS, '--twice');
+  return lacking(await loggedIn(household.lab.paths, categories), new RegExp(TITLE));
 }

@@ -3,6 +3,7 @@
  * the terminal count alike.
  */
 import { duration } from '../base/duration.ts';
+import { MEANINGS } from './book/conditions.ts';
 import type { Page, Step } from './book/manifest.ts';
 import type { Cell } from './events.ts';
 
@@ -95,11 +96,9 @@ export function progressWords({ total, done, worn, failed, running }: Progress):
 export function absenceWords(steps: CountedStep[], hasPlan: boolean): string {
   if (steps.length > 0 && steps.every(({ asked }) => asked)) return 'runs only when you ask';
   if (!hasPlan) return 'needs a plan';
-  if (steps.some(({ when }) => when?.includes('dhcp'))) return 'needs network.devices in the plan';
-  if (steps.some(({ when }) => when?.includes('applications'))) return 'needs applications in the plan';
-  if (steps.some(({ when }) => when?.includes('alerts'))) return 'needs alerts.server in the plan';
-  if (steps.some(({ when }) => when?.includes('backup'))) return 'needs backup.target in the plan';
-  return steps.some(({ when }) => when?.includes('several')) ? 'needs several machines' : 'nothing to run';
+  const named = new Set<string>(steps.flatMap(({ when }) => when ?? []));
+  const [, meaning] = Object.entries(MEANINGS).find(([condition]) => named.has(condition)) ?? [];
+  return meaning ? `needs ${meaning.needs}` : 'nothing to run';
 }
 
 export interface ChapterStanding {

@@ -1,4 +1,5 @@
 /** Which subjects a step has under a plan, and on which host it runs for one. Pure. */
+import { MEANINGS } from '../book/conditions.ts';
 import type { Condition, Manifest, Step } from '../book/manifest.ts';
 import { ofLab, type Plan, subjectsOf } from '../plan/plan.ts';
 
@@ -11,16 +12,8 @@ export interface CellRef {
 /** Names a cell in a map or a set. */
 export const keyOf = ({ step, subject }: CellRef): string => `${step} ${subject}`;
 
-const MEETS: Record<Condition, (plan: Plan) => boolean> = {
-  several: plan => plan.machines.length > 1,
-  dhcp: plan => Boolean(plan.network.devices),
-  backup: plan => plan.backup !== undefined,
-  alerts: plan => plan.alerts !== undefined,
-  applications: plan => plan.applications !== undefined,
-};
-
 export const unmetCondition = ({ when }: Pick<Step, 'when'>, plan: Plan | null): Condition | undefined =>
-  when?.find(condition => !plan || !MEETS[condition](plan));
+  when?.find(condition => !plan || !MEANINGS[condition].isMet(plan));
 
 /** With no plan only the workstation's own steps have one; with one machine, what is for several has none. */
 export function subjectsOfStep(step: Pick<Step, 'on' | 'for' | 'when'>, plan: Plan | null): string[] {

@@ -1,6 +1,7 @@
 /** From the words of `kfs run` to what it runs. A command line that would run nothing by mistake is refused. */
 
 import { KfsError } from '../../../../base/errors.ts';
+import { MEANINGS } from '../../../book/conditions.ts';
 import type { Step } from '../../../book/manifest.ts';
 import { assertKnown } from '../../../cluster/open.ts';
 import { chosenSteps } from '../../../run/chosen.ts';
@@ -43,26 +44,10 @@ function refuseNothing(runner: Runner, { what, subjects }: Selection, steps: Ste
   const named = steps.find(({ id }) => what.includes(id));
   if (!named) return;
   const condition = unmetCondition(named, plan);
-  if (condition === 'several')
-    throw new KfsError('usage', `${named.id} is for a cluster of several machines, and the plan has one`, {
-      next: 'add a machine to the plan',
-    });
-  if (condition === 'dhcp')
-    throw new KfsError('usage', `${named.id} is for a cluster that assigns the network's addresses`, {
-      next: 'add `network.devices` to the plan',
-    });
-  if (condition === 'backup')
-    throw new KfsError('usage', `${named.id} is for a cluster with backups`, {
-      next: 'add `backup.target` to the plan, or run `kfs lab backups`',
-    });
-  if (condition === 'alerts')
-    throw new KfsError('usage', `${named.id} is for a cluster that sends alerts`, {
-      next: 'add `alerts.server` to the plan, or run `kfs lab alerts`',
-    });
-  if (condition === 'applications')
-    throw new KfsError('usage', `${named.id} is for a cluster with addresses for applications`, {
-      next: 'add `applications` to the plan, or run `kfs lab applications`',
-    });
+  if (condition) {
+    const { cluster, next } = MEANINGS[condition];
+    throw new KfsError('usage', `${named.id} is for ${cluster}`, { next });
+  }
   const its = subjectsOfStep(named, plan);
   const wanted = subjects ? `not for ${subjects.join(', ')}` : `but the plan has no such machine`;
   throw new KfsError('usage', `${named.id} is for ${its.join(', ') || named.for || named.on}, ${wanted}`, {

@@ -30,6 +30,7 @@ const ENV = {
   HELM: dirname(await builtFile('helm')),
   METALLB: dirname(await builtFile('metallb', 'speaker')),
   TRAEFIK: dirname(await builtFile('traefik')),
+  CONFORMANCE: dirname(await builtFile('gateway-conformance', 'conformance.test')),
   HOME: '/run/test',
   CHECKOUT,
   PLAN,
@@ -40,7 +41,7 @@ set -o pipefail
 exec 3>&1 >&2
 say() { "$@" >&3 2>&3 || true; }
 retry() { for _ in $(seq 60); do "$@" && return; sleep 1; done; false; }
-for address in 10 20 200; do ip address add "10.0.0.$address/32" dev lo; done
+for address in 10 20 200 201; do ip address add "10.0.0.$address/32" dev lo; done
 mkdir state; echo "$PLAN" > state/cluster.yaml
 "$CHECKOUT/kfs" --state state pki init > /dev/null
 read_plan() { "$CHECKOUT/kfs" --state /run/test/state plan render; . /run/test/state/cluster.env; }
@@ -73,12 +74,20 @@ ${run('apps-at-home', 'apps-gateway-kinds')}${check('apps-gateway-kinds')}
 ${run('apps-door-rights')}${check('apps-door-rights')}
 ${run('apps-certificate')}${check('apps-certificate')}
 ${run('apps-gateway', 'apps-door', 'apps-visit')}
-kubectl create token traefik -n front-door > token
-for provider in Gateway Ingress; do
-  way+=(--providers.kubernetes$provider.{endpoint=https://10.0.0.10:6443,token="$PWD/token",certAuthFilePath="$keys/anchor.crt"})
-done
-env -u KUBECONFIG "$TRAEFIK/traefik" "\${way[@]}" $(kubectl get ds front-door -n front-door -o jsonpath='{..args[*]}') &
+traefik() {
+  local way=()
+  kubectl create token traefik -n "$1" > token
+  for provider in "\${@:3}"; do
+    way+=(--providers.kubernetes$provider.{endpoint=https://10.0.0.10:6443,token="$PWD/token",certAuthFilePath="$keys/anchor.crt"})
+  done
+  env -u KUBECONFIG "$TRAEFIK/traefik" "\${way[@]}" $(kubectl get "$2" -n "$1" -o jsonpath='{..args[*]}') &
+  door=$!
+}
+traefik front-door ds/front-door Gateway Ingress
 ${check('apps-door')}${check('apps-visit')}
+`;
+
+const SITES = `
 serve() {
   kubectl create -f - <<< "---
 { apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, addressType: IPv4, ports: [{ name: '', port: 8080 }],
@@ -94,13 +103,17 @@ retry visit hello; retry visit news
 
 test('the door serves both kinds of route with a verified certificate, and only for the sites of the plan', async () => {
   const seen = await onMachine(
-    `${CLUSTER}${DOOR}
+    `${CLUSTER}${DOOR}${SITES}
 say visit hello
 say visit news/index.html
 head -c 1M /dev/zero | say visit hello/cgi-bin/count --data-binary @-
 say curl -so /dev/null -w '%{http_code} %{redirect_url}\\n' -H "Host: hello.$KFS_DOMAIN" http://10.0.0.200/a
 say curl -so /dev/null -w '%{http_code}\\n' -H "Host: front-door.$KFS_DOMAIN" http://10.0.0.200/
 visit other || say echo "curl $?"
+
+mv "$KFS_PKI/news" passwords
+${run('apps-news-manifest')}
+diff --recursive passwords "$KFS_PKI/news"
 
 sed -i 's/name: hello, namespace: hello/name: other, namespace: news/' state/cluster.yaml; read_plan
 ${run('apps-door-rights', 'apps-certificate', 'apps-door')}
@@ -123,6 +136,34 @@ kubectl delete namespace news --dry-run=server || say echo kept`,
     'namespace "hello" deleted (server dry run)',
     'kept',
   ]);
+});
+
+test("a conformance test passes against the second Traefik, and only the tests' pods get another image", async () => {
+  const seen = await onMachine(
+    `${CLUSTER}${DOOR}
+kill -KILL $door
+mkdir one; cp "$CONFORMANCE/echo-basic" one; place gateway-conformance/1.7.0 "$PWD/one"
+stand_in registry-crane 'echo own-echo'
+(kfs() { true; }; ${run('apps-conformance-start')})
+kubectl patch service traefik -n gateway-conformance-traefik --subresource=status --type=merge \\
+  -p '{ "status": { "loadBalancer": { "ingress": [{ "ip": "10.0.0.201" }] } } }'
+traefik gateway-conformance-traefik deployment/traefik Gateway
+# The tests wait for a pod in each of their namespaces. The chosen one calls none.
+for namespace in hello gateway-conformance-{infra,app-backend,web-backend}; do
+  kubectl create serviceaccount default -n $namespace
+  kubectl run a -n $namespace --image=named
+  kubectl patch pod a -n $namespace --subresource=status -p '{ "status": { "phase": "Succeeded" } }'
+done
+install /dev/stdin one/conformance.test <<< '#!/bin/sh
+exec "$CONFORMANCE/conformance.test" "$@" --run-test=HTTPRouteRedirectHostAndStatus --timeout-config-overrides=NamespacesMustBeReady:60'
+${run('apps-conformance')}${check('apps-conformance')}
+for namespace in gateway-conformance-infra hello; do
+  say kubectl run b -n $namespace --image=named --dry-run=server -o jsonpath='{..image}{"\\n"}'
+done
+say kubectl auth can-i list secrets -n news --as=system:serviceaccount:gateway-conformance-traefik:traefik`,
+    ENV,
+  );
+  assert.deepEqual(seen, ['own-echo', 'named', 'no']);
 });
 
 test("Helm installs MetalLB's chart twice, and it names only images of the cluster's registry", async () => {

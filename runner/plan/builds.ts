@@ -13,7 +13,8 @@ const folderOf = (component: Component): string =>
 
 /**
  * Short, and another one whenever a program of that version comes out as other bytes. Of a Debian package no bytes are
- * pinned, so there it is another one for each of Debian's own versions; empty where nothing is known.
+ * pinned, so there it is another one for each of Debian's own versions; empty where nothing is known. The optional pins
+ * don't count for a former version, so that pinning one makes no step stale in a cluster that runs it.
  */
 export const buildOf = (checkout: string, component: Component, version: string): string =>
   buildBelow(checkout, `${folderOf(component)}/${version}/`) ||

@@ -38,7 +38,7 @@ const NOT_IN_PLAN = [
 const OURS = ['pause', 'setfattr', 'csi-rbd'];
 
 /** Programs of several modules in one component, which has the version of the first. */
-const BUNDLES = ['csi-sidecars'];
+const BUNDLES = ['csi-sidecars', 'gateway-conformance'];
 
 function folderWith(root: string, yaml: string): string {
   mkdirSync(join(root, 'sample'), { recursive: true });
@@ -74,7 +74,7 @@ test('what a component calls its version is the version of the module that is bu
   for (const { name, version, folder, go } of loadComponents()) {
     if (!go || OURS.includes(name)) continue;
     const goMod = readFileSync(join(folder, 'go.mod'), 'utf8');
-    const programs = Object.values({ ...go.programs, ...go.tests });
+    const programs = Object.values({ ...go.tests, ...go.programs });
     for (const program of BUNDLES.includes(name) ? programs.slice(0, 1) : programs)
       assert.equal(owningModule(goMod, program)?.version.replace('+incompatible', ''), version, program);
     for (const stamp of Object.values(go.stamps))

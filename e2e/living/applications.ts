@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { setInPlan } from '../../runner/plan/edit.ts';
 import { loadPlan } from '../../runner/plan/load.ts';
 import { inBookLab } from '../book/book-lab.ts';
+import { joinWithRunner } from '../book/power-on.ts';
 import { CERTUTIL, CHROMIUM } from '../harness/packages.ts';
 import type { Suite } from '../harness/suite.ts';
-import { neededUpTo } from './needed-steps.ts';
 import { type Household, lacking, type Trials, tryInOrder } from './trials.ts';
 import { addCategory, categories, loggedIn } from './visitor.ts';
 
@@ -109,8 +109,9 @@ async function conform(household: Household): Promise<string[]> {
 async function grow(household: Household): Promise<string[]> {
   await household.kfs('plan', 'add', '2');
   await household.kfs('lab', 'up', '--closed', '--no-power');
-  const ids = await neededUpTo('many-machines/scale-out-volumes');
-  await household.kfs('run', ...ids, '--destroy', 'n2', 'n3');
+  const { failed } = await joinWithRunner(household.lab.state, ['n2', 'n3'], household.signal);
+  if (failed > 0) return ["the new machines haven't joined"];
+  await household.kfs('run', '--from', 'scale-nodes', '--to', 'scale-where');
   await setUpBackups(household);
   await household.steps('run', ...UP_TO_THE_DRILLS);
   await household.kfs('run', ...UP_TO_THE_DRILLS, '--twice');

@@ -1,4 +1,4 @@
-/** What the suites `restored` and `rolling` share: a cluster with a reader's data, and trials that build on each other. */
+/** What the suites `restored`, `rolling`, and `applications` share: a cluster with a reader's data, and trials that build on each other. */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -16,12 +16,14 @@ export const PATIENCE_MS = 8 * 60_000;
 
 export class Household {
   readonly lab: BookLab;
+  readonly signal: AbortSignal;
   readonly #output: string;
   #records = 0;
   #before: Record<string, string> = {};
 
-  constructor(lab: BookLab, output: string) {
+  constructor(lab: BookLab, { signal, output }: Pick<SuiteContext, 'signal' | 'output'>) {
     this.lab = lab;
+    this.signal = signal;
     this.#output = output;
   }
 
@@ -85,13 +87,13 @@ function succeeded({ status, output }: Ended): string {
 export type Trials = Record<string, (household: Household) => Promise<string[]>>;
 
 /** Up to the first one that fails. */
-export function tryInOrder(trials: Trials, lab: BookLab, { signal, output }: SuiteContext): Promise<Counts> {
-  const household = new Household(lab, output);
+export function tryInOrder(trials: Trials, lab: BookLab, context: SuiteContext): Promise<Counts> {
+  const household = new Household(lab, context);
   return inTurn(
     Object.entries(trials).map(
       ([title, trial]) =>
         async () =>
-          oneTest(await holds(title, signal, () => trial(household))),
+          oneTest(await holds(title, context.signal, () => trial(household))),
     ),
   );
 }

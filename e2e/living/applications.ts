@@ -111,7 +111,7 @@ async function grow(household: Household): Promise<string[]> {
   await household.kfs('lab', 'up', '--closed', '--no-power');
   const { failed } = await joinWithRunner(household.lab.state, ['n2', 'n3'], household.signal);
   if (failed > 0) return ["the new machines haven't joined"];
-  await household.kfs('run', '--from', 'scale-nodes', '--to', 'scale-where');
+  await household.kfs('run', '--from', 'scale-nodes', '--to', 'scale-spread');
   await setUpBackups(household);
   await household.steps('run', ...UP_TO_THE_DRILLS);
   await household.kfs('run', ...UP_TO_THE_DRILLS, '--twice');

@@ -1,4 +1,4 @@
-/** What the suites `restored`, `rolling`, and `applications` share: a cluster with a reader's data, and trials that build on each other. */
+/** What the long suites of this directory share: a cluster with a reader's data, and trials that build on each other. */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,7 +1,7 @@
 /** A suite of the project's own tests: what it is, how it runs, what it counted. */
 import { mkdirSync, rmSync } from 'node:fs';
 import { constants } from 'node:os';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
 import type { HostPackage } from '../../base/host-packages.ts';
 import { CHECKOUT } from '../../runner/state.ts';
@@ -79,7 +79,7 @@ export async function runCommand(
   environment: Record<string, string> = {},
 ): Promise<number> {
   // The pinned Node comes first, because the system's own may be too old for the tools. Only root's PATH has sbin.
-  const PATH = `${join(CHECKOUT, 'node_modules', '.bin')}:${process.env.PATH ?? ''}:/usr/sbin`;
+  const PATH = `${dirname(process.execPath)}:${join(CHECKOUT, 'node_modules', '.bin')}:${process.env.PATH ?? ''}:/usr/sbin`;
   const result = await execa(command, args, {
     cwd: CHECKOUT,
     env: { PATH, ...environment },

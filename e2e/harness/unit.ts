@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { CHECKOUT } from '../../runner/state.ts';
 import { runOffline } from './offline.ts';
 import { resultsOf } from './results.ts';
-import { runCommand, type Suite, tool, withFailures } from './suite.ts';
+import { runCommand, type Suite, withFailures } from './suite.ts';
 import { inTemporaryFolder } from './temporary.ts';
 
 /** For a test that names no limit of its own. */
@@ -37,8 +37,8 @@ export const unitSuite = (suite: Omit<Suite, 'run' | 'matches'>, files: string[]
       ...files.filter(file => file.includes(filter)),
     ];
     const { status, strays } = await inTemporaryFolder(async environment => {
-      if (quick) return runOffline(tool('node'), args, signal, environment);
-      const status = await runCommand(tool('node'), args, signal, {
+      if (quick) return runOffline(process.execPath, args, signal, environment);
+      const status = await runCommand(process.execPath, args, signal, {
         ...environment,
         ...(full && { KFS_FULL: '1' }),
       });

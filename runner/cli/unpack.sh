@@ -44,6 +44,13 @@ if [ ! -d "$copy" ]; then
       if [ -e "$package" ] && [ ! -e "$to" ]; then ln -s "$package" "$to"; fi
     done
   done
+  # An older Node's npm has left parts out. With a package-lock.json, `kfs` itself sees to that.
+  if [ ! -e "$fresh/package-lock.json" ] && [ "$platform" != other ] &&
+    ! "$fresh/$pinned_node" "$fresh/runner/cli/native-parts.ts" "$fresh/node_modules" >/dev/null 2>&1; then
+    rm -rf "$fresh/node_modules"
+    . "$root/runner/cli/install-packages.sh"
+    install_packages "$fresh" install --omit=dev --no-package-lock --prefer-offline
+  fi
   case $root/ in
     */node_modules/*) printf '%s' "$home/current" >"$fresh/.kfs-unpacked" ;;
     *) printf '%s' "$root" >"$fresh/.kfs-unpacked" ;;

@@ -33,7 +33,7 @@ function project(root: string, modules: string): string {
   for (const file of ['kfs', 'runner/cli/unpack.sh']) cpSync(join(CHECKOUT, file), join(root, file));
   write(join(root, 'runner', 'cli', 'main.ts'), 'first');
   const node = '#!/bin/sh\nif [ "$1" = --version ]; then echo v24.0.0; else echo "$1"; fi\n';
-  write(join(modules, '.bin', 'node'), node, 0o755);
+  write(join(modules, `node-linux-${process.arch}`, 'bin', 'node'), node, 0o755);
   return join(root, 'kfs');
 }
 

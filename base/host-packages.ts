@@ -1,17 +1,18 @@
-/** Debian packages that a part of the project needs on this host: installed when that needs no asking, else named. */
+/** Packages that a part of the project needs on this host: installed when that needs no asking, else named. */
 import { accessSync, constants, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { borrowedFolder } from './borrowed.ts';
 import { KfsError } from './errors.ts';
+import { lineFor, PACKAGE_MANAGERS, type PackageManager } from './package-managers.ts';
 
 export interface HostPackage {
+  /** Debian's name. */
   package: string;
   /** What it is for, in a few words, shown to the user. */
   why: string;
   /** A program it brings, looked up in PATH and the sbin folders, or the absolute path of any file of it. */
   probe: string;
-  /** Things work without it, but less well. */
-  optional?: boolean;
 }
 
 const LISTS_PATIENCE_MS = 120_000;
@@ -19,8 +20,10 @@ const LISTS_PATIENCE_MS = 120_000;
 const FOLDERS = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
 
 /** Where a program is, or undefined; sbin is looked into although it is not in every user's PATH. */
-export function findProgram(name: string): string | undefined {
-  const folders = [...(process.env.PATH ?? '').split(':'), ...FOLDERS].filter(Boolean);
+export function findProgram(name: string, except?: string): string | undefined {
+  const folders = [...(process.env.PATH ?? '').split(':'), ...FOLDERS, borrowedFolder()].filter(
+    folder => folder && folder !== except,
+  );
   const places = name.startsWith('/') ? [name] : folders.map(folder => join(folder, name));
   return places.find(place => {
     try {
@@ -35,12 +38,21 @@ export function findProgram(name: string): string | undefined {
 export const missingPackages = (wanted: HostPackage[]): HostPackage[] =>
   wanted.filter(({ probe }) => !(probe.startsWith('/') ? existsSync(probe) : findProgram(probe)));
 
+/** Debian offers the others' package managers, too, so its own goes first there. */
+function packageManager(): PackageManager | undefined {
+  const found = PACKAGE_MANAGERS.filter(({ program }) => findProgram(program));
+  return found.at(existsSync('/etc/debian_version') ? -1 : 0);
+}
+
 /** The line that a person types when we may not. */
-export const installLine = (packages: HostPackage[]): string =>
-  `sudo apt-get install -y --no-install-recommends ${packages.map(item => item.package).join(' ')}`;
+export const installLine = (packages: Pick<HostPackage, 'package'>[]): string =>
+  lineFor(
+    packageManager(),
+    packages.map(item => item.package),
+  );
 
 /**
- * Installs what is missing as root or by `sudo -n`; says what and why through `say`.
+ * With apt, installs what is missing as root or by `sudo -n`; says what and why through `say`.
  * Throws `host-unsupported` with the exact line when it may not, or when apt fails.
  */
 export async function ensurePackages(
@@ -51,7 +63,7 @@ export async function ensurePackages(
   if (missing.length === 0) return;
   const list = missing.map(item => `${item.package} (${item.why})`).join(', ');
   const prefix = await privilege();
-  if (!prefix || !findProgram('apt-get')) {
+  if (!prefix || packageManager()?.program !== 'apt-get') {
     throw new KfsError('host-unsupported', `this host lacks ${list}`, { next: installLine(missing) });
   }
   say(`installing ${list}`);

@@ -4,6 +4,8 @@
 title: Kubernetes From Scratch
 # Where the book is published, for the clone command and the edit links. Without it, the site offers an archive.
 # repository: https://HOST/OWNER/NAME
+# Where `kfs build --with-software` has published the built software. Without it, readers build from source.
+# releases: https://HOST/PATH/releases
 # The steps that commands run: `kfs install` for a new machine's config, and `kfs plan remove`.
 # After the step `examples`, the runner skips all steps that are marked `example`.
 # After `rebuild`, it skips those, too, and the page of `seal`.

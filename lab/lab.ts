@@ -92,8 +92,8 @@ export class Lab {
       }
       if (closed) replaceFile(this.paths.closed, '');
       else await rm(this.paths.closed, { force: true });
-      await ensurePrograms(report);
       await requireHost();
+      await ensurePrograms(report, options.signal);
       const engine = await this.#engineOf(settings.backend, plan.machines, report, options.signal);
       await stopKeeper(this.paths);
       await this.makeMachines(spec, engine);

@@ -8,6 +8,7 @@ import { KfsError } from '../base/errors.ts';
 import { findProgram } from '../base/host-packages.ts';
 import { replaceFile } from '../base/replace-file.ts';
 import { startTime } from '../software/builder/cache.ts';
+import { unshareProgram } from '../software/builder/namespaces.ts';
 import { ask, type Launch } from './keeper/protocol.ts';
 import { firewallRules } from './network/firewall.ts';
 import { uplinkArgv, uplinkLog } from './network/uplink.ts';
@@ -45,7 +46,15 @@ export async function startKeeper(paths: LabPaths, launch: Launch): Promise<void
   const keeper = [process.execPath, join(import.meta.dirname, 'keeper', 'keeper.ts'), paths.root, paths.run];
   const child = execa(
     'bash',
-    [guard, paths.run, uplinkLog(paths), ...uplinkArgv(launch.uplink, '@PID@'), '--', ...keeper],
+    [
+      guard,
+      unshareProgram(),
+      paths.run,
+      uplinkLog(paths),
+      ...uplinkArgv(launch.uplink, '@PID@'),
+      '--',
+      ...keeper,
+    ],
     {
       cwd: paths.root,
       stdio: ['ignore', out, out],

@@ -3,10 +3,10 @@ import { accessSync, constants, existsSync, statfsSync } from 'node:fs';
 import { execaSync } from 'execa';
 import { KfsError } from '../base/errors.ts';
 import { findProgram, installLine, missingPackages } from '../base/host-packages.ts';
-import { namespacesDenied } from '../software/builder/namespaces.ts';
+import { hostPackages } from '../software/builder/host.ts';
+import { namespacesDenied, unshareProgram } from '../software/builder/namespaces.ts';
 import { kvmClosed } from './kvm.ts';
 import { chooseUplink } from './network/uplink.ts';
-import { hostPackages } from './packages.ts';
 
 export interface Finding {
   /** Short permanent name, for programs. */
@@ -72,10 +72,10 @@ function tun(): Finding {
 function nat(): Finding {
   const base = { id: 'nat', what: 'address translation in a namespace', needed: false };
   const nft = findProgram('nft');
-  if (!nft) return { ...base, ok: false, why: "nft isn't installed" };
+  if (!nft) return { ...base, ok: false, why: 'unknown until kfs lab up has borrowed nft' };
   const rules =
     'add table ip t; add chain ip t c { type nat hook postrouting priority 100; }; add rule ip t c masquerade';
-  const tried = execaSync('unshare', ['--user', '--map-root-user', '--net', nft, rules], {
+  const tried = execaSync(unshareProgram(), ['--user', '--map-root-user', '--net', nft, rules], {
     reject: false,
   });
   const ok = !tried.failed;
@@ -88,7 +88,7 @@ function nat(): Finding {
 function way(): Finding {
   const uplink = chooseUplink();
   const ok = uplink.kind !== 'none';
-  const next = ok ? {} : { next: 'sudo apt-get install -y slirp4netns' };
+  const next = ok ? {} : { next: 'kfs lab up borrows what is missing from Debian' };
   return {
     id: 'uplink',
     what: 'connection to other networks',

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { cpus, freemem } from 'node:os';
 import { join } from 'node:path';
-import { type BuildOptions, buildComponent } from './build.ts';
+import { type BuildOptions, buildComponent, fetchComponent } from './build.ts';
 import { cacheFolder, needSpace } from './builder/cache.ts';
 import { type Component, filesOf } from './component.ts';
 import { buildFolder } from './inputs.ts';
@@ -43,6 +43,7 @@ async function needSpaceForAll(components: Component[]): Promise<void> {
 
 /** When one fails the others are stopped, and nothing is left running when the promise rejects. */
 export async function buildAll(components: Component[], options: BuildAllOptions): Promise<Built[]> {
+  if (!options.unpinned) for (const component of components) await fetchComponent(component, options);
   await needSpaceForAll(components);
   const queue = [...components].sort((a, b) => filesOf(b).length - filesOf(a).length);
   const stop = new AbortController();
@@ -73,7 +74,7 @@ export const parallel = (): number =>
 async function buildOne(component: Component, options: BuildAllOptions, position: string): Promise<Built> {
   const report: BuildAllOptions['report'] = progress =>
     options.report?.({ ...progress, text: `${position}${progress.text}` });
-  const folder = await buildComponent(component, { ...options, report });
+  const folder = await buildComponent(component, { ...options, report, own: options.unpinned });
   const sums = await readSums(join(folder, 'SHA256SUMS'));
   const made = inMirror(component, sums);
   if (component.go && !options.unpinned && !(await awaitsPins(component, made, options.pins)))

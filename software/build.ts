@@ -11,6 +11,9 @@ import { unpackDebianRoot } from './debian-root.ts';
 import { buildDebianSource } from './debian-source.ts';
 import { buildGo } from './go-build.ts';
 import { buildFolder } from './inputs.ts';
+import { mirrorPath, readPins } from './pinned.ts';
+import { fetchPublished } from './published/fetch.ts';
+import { isFetched, sumsUnder } from './published/list.ts';
 import { changedFiles, formatSums, sumsOf } from './sums.ts';
 import type { Work } from './work.ts';
 
@@ -23,6 +26,8 @@ export interface BuildOptions {
   goCache?: string;
   /** Where it is built; a test of reproducibility gives another. Default: the cache. */
   folder?: string;
+  /** A fetched result doesn't count. It has the pinned digests, whatever the sources are now. */
+  own?: boolean;
 }
 
 /** Free space that a component needs while it is built, for each of its programs: sources, objects, result. */
@@ -41,7 +46,24 @@ export function buildComponent(component: Component, options: BuildOptions): Pro
     report: options.report,
     signal: options.signal,
     changed: changedFiles,
+    fresh: options.own && isFetched(folder),
     make: draft => make(component, draft, `${folder}.log`, options),
+  });
+}
+
+/** Whether the cache now has the component without building it. */
+export async function fetchComponent(
+  component: Component,
+  { report, signal }: Pick<BuildOptions, 'report' | 'signal'>,
+): Promise<boolean> {
+  return fetchPublished({
+    path: buildFolder(component),
+    what: `${component.name} ${component.version}`,
+    phase: component.name,
+    sums: component.go && sumsUnder(await readPins(), mirrorPath(component, '')),
+    changed: changedFiles,
+    report,
+    signal,
   });
 }
 

@@ -22,7 +22,7 @@ const busybox = (): Component => loadComponents().find(({ name }) => name === 'b
 
 test('a part from Debian comes with the version that it is', { skip }, async t => {
   const folder = await buildComponent(busybox(), options(t));
-  assert.match(readFileSync(join(folder, 'packages.txt'), 'utf8'), /^busybox-static 1:1\.37\.0-6\S*\n$/);
+  assert.match(readFileSync(join(folder, 'packages.txt'), 'utf8'), /^busybox-static 1:1\.37\.0-\S+\n$/);
   assert.equal(execFileSync(join(folder, 'busybox'), ['echo', 'it runs'], { encoding: 'utf8' }), 'it runs\n');
 });
 
@@ -42,7 +42,7 @@ test('a program that is built from the source of a package has only what its com
 }, async t => {
   const keepalived = loadComponents().find(({ name }) => name === 'keepalived') ?? assert.fail();
   const folder = await buildComponent(keepalived, options(t));
-  assert.match(readFileSync(join(folder, 'packages.txt'), 'utf8'), /^keepalived 1:2\.3\.3-1\n$/);
+  assert.match(readFileSync(join(folder, 'packages.txt'), 'utf8'), /^keepalived 1:2\.3\.3-\S+\n$/);
   // It writes its version to standard error.
   const version = ['sh', '-c', '/out/keepalived --version 2>&1'];
   const { output } = await (await ensureBuilder()).run(version, {

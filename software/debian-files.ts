@@ -1,12 +1,11 @@
 /** Takes files out of a Debian package, and writes down which version it was. */
 
-import { APT_IN_TMP } from './builder/apt.ts';
+import { APT_IN_TMP, anyRevision } from './builder/apt.ts';
 import type { DebianRecipe } from './component.ts';
 import type { Work } from './work.ts';
 
 /**
- * apt checks the archive's signature. A version stands for itself and its rebuilds (`+b1`, `+deb13u1`). The files are
- * unpacked, no script of the package runs.
+ * apt checks the archive's signature. The files are unpacked, no script of the package runs.
  */
 const FETCH = `
 set -eu
@@ -15,7 +14,7 @@ ${APT_IN_TMP}
 apt-get -qq update
 mkdir /tmp/package
 cd /tmp/package
-if ! apt-get -qq download "$package=$version*"; then
+if ! apt-get -qq download "$package=$version"; then
   echo "the archive has these; debian.version in component.yaml says which one is taken:" >&2
   apt-cache madison "$package" >&2
   exit 1
@@ -32,7 +31,7 @@ export async function takeFromDebian(work: Work, recipe: DebianRecipe): Promise<
   const tell = (done: number, text: string) => report({ phase: component.name, done, total: 100, text });
   tell(0, `fetching ${recipe.package} ${recipe.version}`);
   const files = Object.entries(recipe.files).flat();
-  await builder.run(['sh', '-c', FETCH, 'fetch', recipe.package, recipe.version, ...files], {
+  await builder.run(['sh', '-c', FETCH, 'fetch', recipe.package, anyRevision(recipe.version), ...files], {
     binds: [{ from: draft, to: '/out' }],
     signal,
     onLine: log,

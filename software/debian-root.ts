@@ -1,6 +1,6 @@
 /** Unpacks Debian packages, with all that they depend on, into one archive: the root of a container image. */
 
-import { APT_IN_TMP } from './builder/apt.ts';
+import { APT_IN_TMP, anyRevision } from './builder/apt.ts';
 import { type DebianRecipe, ROOT_FILE } from './component.ts';
 import type { Work } from './work.ts';
 
@@ -37,7 +37,7 @@ export async function unpackDebianRoot(work: Work, recipe: DebianRecipe): Promis
   const tell = (done: number, text: string) => report({ phase: component.name, done, total: 100, text });
   const what = `fetching ${recipe.package} and its dependencies from Debian`;
   tell(0, what);
-  const packages = [`${recipe.package}=${recipe.version}*`, ...others].join(' ');
+  const packages = [`${recipe.package}=${anyRevision(recipe.version)}`, ...others].join(' ');
   await builder.run(['sh', '-c', UNPACK, 'unpack', packages, ...without.map(path => `--exclude=./${path}`)], {
     binds: [{ from: draft, to: '/out' }],
     signal,

@@ -1,6 +1,6 @@
 /** Builds a program from the source of a Debian package, with the options that its component asks for. */
 
-import { APT_IN_TMP } from './builder/apt.ts';
+import { APT_IN_TMP, anyRevision } from './builder/apt.ts';
 import type { DebianRecipe } from './component.ts';
 import type { Work } from './work.ts';
 
@@ -27,6 +27,9 @@ for link in "$libraries"/*.so; do
   if [ -L "$link" ]; then ln -sf "/$libraries/$(readlink "$link")" "$link"; fi
 done
 cd /tmp/source
+for offered in $(apt-cache showsrc --only-source "$package" | sed -n 's/^Version: //p' | sort -rV); do
+  case $offered in $version) version=$offered; break ;; esac
+done
 if ! apt-get -qq source --download-only "$package=$version"; then
   echo "the archive has these; debian.version in component.yaml says which one is taken:" >&2
   apt-cache madison "$package" >&2
@@ -52,7 +55,7 @@ export async function buildDebianSource(work: Work, recipe: DebianRecipe): Promi
   const tell = (done: number, text: string) => report({ phase: component.name, done, total: 100, text });
   const { headers = [], options = [] } = recipe.source ?? {};
   tell(0, `building ${recipe.package} ${recipe.version}`);
-  const words = [recipe.package, recipe.version, headers.join(' '), options.join(' ')];
+  const words = [recipe.package, anyRevision(recipe.version), headers.join(' '), options.join(' ')];
   await builder.run(['sh', '-c', BUILD, 'build', ...words, ...Object.entries(recipe.files).flat()], {
     binds: [{ from: draft, to: '/out' }],
     signal,

@@ -61,7 +61,7 @@ export async function unlikePinned(made: Sums, file?: string): Promise<string[]>
 }
 
 /** Of one file, or of both of ours. */
-const readPins = async (file?: string): Promise<Sums> =>
+export const readPins = async (file?: string): Promise<Sums> =>
   file ? readSums(file) : { ...(await readSums(OPTIONAL_FILE)), ...(await readSums(FILE)) };
 
 /**

@@ -5,7 +5,7 @@
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { aptMeter } from '../../software/builder/apt.ts';
-import { ensureBuilder } from '../../software/builder/builder.ts';
+import { type Builder, ensureBuilder } from '../../software/builder/builder.ts';
 import { cached, cacheFolder, digestOf, type Report } from '../../software/builder/cache.ts';
 import { debianMirror, sourceLine } from '../../software/builder/mirror.ts';
 import { RELEASE } from '../../software/builder/packages.ts';
@@ -55,7 +55,7 @@ export async function ensureTestImage(report: Report = () => {}, signal?: AbortS
     signal,
     make: async draft => {
       await mkdir(draft, { recursive: true, mode: 0o700 });
-      await makeRoot(draft, report, signal);
+      await makeRoot(builder, draft, report, signal);
       report({ phase: 'test-image', done: 80, total: 100, text: 'making the disk' });
       await builder.run(['bash', '/recipe/make-disk.sh', SIZE], {
         binds: [
@@ -80,7 +80,12 @@ async function bootFile(draft: string): Promise<BootFile> {
   };
 }
 
-async function makeRoot(draft: string, report: Report, signal?: AbortSignal): Promise<void> {
+async function makeRoot(
+  builder: Builder,
+  draft: string,
+  report: Report,
+  signal?: AbortSignal,
+): Promise<void> {
   const mirror = await debianMirror();
   await run(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-C', 'lab', '-f', join(draft, 'key')]);
   await run([
@@ -98,11 +103,10 @@ async function makeRoot(draft: string, report: Report, signal?: AbortSignal): Pr
   await chmod(join(draft, 'key'), 0o600);
   await writeFile(join(draft, 'dhcp.network'), NETWORK);
   const copy = (from: string, to: string, mode: string) =>
-    `--customize-hook=install -D -m ${mode} '${join(draft, from)}' "$1${to}"`;
-  const mode = process.getuid?.() === 0 ? 'root' : 'unshare';
-  await run(
+    `--customize-hook=install -D -m ${mode} /out/${from} "$1${to}"`;
+  await builder.run(
     [
-      ...['mmdebstrap', `--mode=${mode}`, '--variant=minbase', '--format=tar', '--verbose'],
+      ...['mmdebstrap', '--mode=root', '--variant=minbase', '--format=tar', '--verbose'],
       ...['APT::Install-Recommends "false"', ...mirror.options].map(option => `--aptopt=${option}`),
       `--include=${PACKAGES.join(',')}`,
       `--customize-hook=sh -c '${CUSTOMIZE.replaceAll("'", `'\\''`)}' customize "$1"`,
@@ -110,9 +114,10 @@ async function makeRoot(draft: string, report: Report, signal?: AbortSignal): Pr
       copy('key.pub', '/root/.ssh/authorized_keys', '600'),
       copy('ssh_host_ed25519_key', '/etc/ssh/ssh_host_ed25519_key', '600'),
       copy('ssh_host_ed25519_key.pub', '/etc/ssh/ssh_host_ed25519_key.pub', '644'),
-      ...[RELEASE, join(draft, 'root.tar'), sourceLine(mirror, mirror.archive, RELEASE)],
+      ...[RELEASE, '/out/root.tar', sourceLine(mirror.archive, RELEASE)],
     ],
     {
+      binds: [{ from: draft, to: '/out' }],
       what: 'making the test system',
       ...(signal ? { signal } : {}),
       onLine: aptMeter(EXPECTED_PACKAGES, (share, text) =>

@@ -1,19 +1,19 @@
 #!/bin/bash
-# guard.sh RUN LOG UPLINK... -- KEEPER...
+# guard.sh UNSHARE RUN LOG UPLINK... -- KEEPER...
 #
 # Starts the keeper in namespaces of its own and, outside of them, the program that is the lab's way out
 # (UPLINK, with @PID@ for the keeper's process number; may be empty). Everything ends with everything: each
 # process is told by the kernel when the one above it is gone, and inside, the end of the first process ends all.
 # What UPLINK says is in LOG; when it ends before its time, its status is in RUN/uplink.ended.
 set -u
-run=$1 log=$2; shift 2
+unshare=$1 run=$2 log=$3; shift 3
 uplink=()
 while [ "$1" != -- ]; do uplink+=("$1"); shift; done
 shift
 
 # The first process inside waits for whatever is left to it, so that no dead process stays behind.
 setpriv --pdeathsig KILL \
-  unshare --user --map-root-user --net --pid --mount --ipc --fork --kill-child \
+  "$unshare" --user --map-root-user --net --pid --mount --ipc --fork --kill-child \
   bash -c '"$@" & wait $!' keeper "$@" &
 keeper=$!
 

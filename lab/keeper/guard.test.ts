@@ -17,7 +17,15 @@ for (const [when, pid] of [
       const log = join(run, 'log');
       const keeper = ['bash', '-c', `printf '${pid}' >"$0"; sleep 1`, join(run, 'keeper.pid')];
       const uplink = ['printf', '%s', 'of @PID@'];
-      spawnSync('bash', [join(import.meta.dirname, 'guard.sh'), run, log, ...uplink, '--', ...keeper]);
+      spawnSync('bash', [
+        join(import.meta.dirname, 'guard.sh'),
+        'unshare',
+        run,
+        log,
+        ...uplink,
+        '--',
+        ...keeper,
+      ]);
       assert.equal(readFileSync(log, 'utf8'), 'of 123');
     } finally {
       rmSync(run, { recursive: true, force: true });

@@ -9,9 +9,13 @@ import { join } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
 import { type Builder, ensureBuilder } from '../../software/builder/builder.ts';
 import { cached, cacheFolder, digestOf, type Report } from '../../software/builder/cache.ts';
+import { debianMirror, proxyOf } from '../../software/builder/mirror.ts';
+import { BACKPORTS } from '../../software/builder/packages.ts';
+import { packagesOf } from '../../software/debian/archive.ts';
+import { fetchPublished } from '../../software/published/fetch.ts';
 import type { UmlKernel } from '../machine/uml.ts';
+import { fetchSource, kernelSources, pinnedKernels } from './source.ts';
 
-const SOURCE = 'linux-source-7.2';
 const RECIPE = '1';
 /** Lines that a whole build prints, about: for the percentage only. */
 const EXPECTED_LINES = 2200;
@@ -19,17 +23,14 @@ const EXPECTED_LINES = 2200;
 const SPACE = 4 * 2 ** 30;
 
 export async function ensureKernel(report: Report = () => {}, signal?: AbortSignal): Promise<UmlKernel> {
-  const builder = await ensureBuilder(report, signal);
   const parts = await inputs();
-  const version = await builder.version(SOURCE);
-  const id = digestOf(RECIPE, SOURCE, version, ...parts.flatMap(part => [part.name, part.text]));
+  const id = digestOf(RECIPE, pinnedKernels()[0]!.sha256, ...parts.flatMap(part => [part.name, part.text]));
+  const wanted = { path: cacheFolder('uml', id), what: "the lab's kernel", report, signal };
+  await fetchPublished({ ...wanted, phase: 'kernel' });
   const folder = await cached({
-    path: cacheFolder('uml', id),
-    what: "the lab's kernel",
+    ...wanted,
     space: SPACE,
-    report,
-    signal,
-    make: draft => build(builder, parts, id, draft, report, signal),
+    make: async draft => build(await ensureBuilder(report, signal), parts, id, draft, report, signal),
   });
   const release = (await readFile(join(folder, 'release'), 'utf8')).trim();
   return { linux: join(folder, 'linux'), release, modules: join(folder, 'modules') };
@@ -66,6 +67,13 @@ async function build(
   await mkdir(work, { recursive: true });
   for (const part of parts) await writeFile(join(work, part.name), part.text);
   if (!existsSync(join(work, 'unpacked'))) {
+    const mirror = await debianMirror();
+    const sources = kernelSources(mirror.archive, await packagesOf(mirror, BACKPORTS, signal));
+    const source = await fetchSource(sources, join(work, 'source.deb'), report, {
+      signal,
+      proxy: proxyOf(mirror),
+    });
+    await writeFile(join(work, 'packages.txt'), `linux-source ${source.version}\n`);
     report({ phase: 'kernel', done: 0, total: EXPECTED_LINES, text: 'unpacking the kernel source' });
     await inside(UNPACK);
   }
@@ -77,7 +85,7 @@ async function build(
   await compile(inside, report);
   await mkdir(join(draft, 'modules'), { recursive: true });
   await inside(COLLECT);
-  for (const name of ['linux', 'release', 'config'])
+  for (const name of ['linux', 'release', 'config', 'packages.txt'])
     await copyFile(join(work, 'out', name), join(draft, name));
   for (const name of await readdir(join(work, 'out', 'modules'))) {
     await copyFile(join(work, 'out', 'modules', name), join(draft, 'modules', name));
@@ -88,7 +96,8 @@ async function build(
 const UNPACK = `
 rm -rf linux
 mkdir linux
-tar -xf /usr/src/${SOURCE}.tar.xz -C linux --strip-components 1
+dpkg-deb --fsys-tarfile source.deb | tar -xO --wildcards './usr/src/linux-source-*.tar.xz' |
+  tar -xJ -C linux --strip-components 1 --no-same-owner
 for patch in *.patch; do patch -d linux -p1 -i "/work/$patch"; done
 touch unpacked`;
 
@@ -103,6 +112,7 @@ rm -rf out; mkdir -p out/modules
 strip -o out/linux linux/linux
 cp linux/include/config/kernel.release out/release
 cp linux/.config out/config
+cp packages.txt out/
 cp linux/modules.builtin linux/modules.builtin.modinfo out/modules/
 : > out/modules/modules.order
 depmod_root=out/depmod; release=$(cat out/release)

@@ -2,6 +2,7 @@
 import { enableCompileCache } from 'node:module';
 import { join } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
+import { useBorrowed } from '../../base/borrowed.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { DEFAULT_STATE } from '../state.ts';
 import { ownWords, prepare, VALUED } from './argv.ts';
@@ -42,6 +43,19 @@ export const COMMANDS: Record<string, () => Promise<{ register(program: Command)
 };
 /** Commands that come with another one. */
 const BESIDE: Record<string, string> = { mirror: 'software' };
+/** These run the book's text on the workstation, which may be a new one. */
+const RUN_STEPS = [
+  'start',
+  'run',
+  'check',
+  'cis',
+  'backup',
+  'restore',
+  'upgrade',
+  'renew',
+  'replace',
+  'shutdown',
+];
 /** It looks at every other command. */
 const NEEDS_ALL = 'complete';
 
@@ -77,6 +91,8 @@ export async function createProgram(only?: string, json = false): Promise<Comman
     .enablePositionalOptions(false);
   const wanted = Object.entries(COMMANDS).filter(([name]) => only === undefined || name === only);
   for (const command of await Promise.all(wanted.map(([, load]) => load()))) command.register(program);
+  for (const command of program.commands.filter(command => RUN_STEPS.includes(command.name())))
+    command.hook('preAction', async () => (await import('./commands/software/tools.ts')).borrowForSteps());
   exitWithCodes(program);
   return program;
 }
@@ -131,5 +147,6 @@ function report(error: unknown, json: boolean): number {
 if (import.meta.main) {
   // The stripped and compiled sources of an earlier start; where it cannot be written it starts without.
   enableCompileCache(join(import.meta.dirname, '..', '..', 'node_modules', '.cache', 'kfs-compiled'));
+  useBorrowed();
   await main(process.argv.slice(2));
 }

@@ -25,10 +25,11 @@ export function planOnDisk(workspace: Workspace): Plan | null | undefined {
 
 /** `plan` is read from the state directory unless it is given. */
 export async function openRunner(workspace: Workspace, plan?: Plan | null): Promise<Runner> {
-  const [{ compileBook }, { createRunner }, { labPower }] = await Promise.all([
+  const [{ compileBook }, { createRunner }, { labPower }, { MirroredMachine }] = await Promise.all([
     import('../book/compile.ts'),
     import('../run/engine.ts'),
     import('../lab/power.ts'),
+    import('./mirrored-machine.ts'),
   ]);
   const manifest = await compileBook(workspace.book);
   const { paths } = workspace;
@@ -37,6 +38,10 @@ export async function openRunner(workspace: Workspace, plan?: Plan | null): Prom
     plan: plan === undefined ? planOrNull(workspace) : plan,
     planOnDisk: () => planOnDisk(workspace),
     paths,
+    machines: name =>
+      name === 'workstation'
+        ? null
+        : new MirroredMachine({ name, configFile: paths.sshConfig }, paths.mirror),
     power: labPower(paths),
   });
 }

@@ -11,6 +11,7 @@ import { probe } from '../../lab/probe.ts';
 import { type Backend, DEFAULTS, proposePlan, readPlan } from '../../lab/spec.ts';
 import { ensureBuilder } from '../../software/builder/builder.ts';
 import { ensureImage } from '../../software/os-image/build.ts';
+import { releasesAddress } from '../../software/published/address.ts';
 import { handedOverSince } from '../journal/handover.ts';
 import { loadPlanIfAny } from '../plan/load.ts';
 import type { Plan } from '../plan/plan.ts';
@@ -83,22 +84,22 @@ const isOf = (lab: Lab, { machines, ssh }: Plan, file: string): boolean =>
   resolve(dirname(file), ssh.config) === lab.paths.sshConfig;
 
 /** Also installs what programs are missing: that they cannot be had should be known first. */
-async function lookAtHost({ begin, report }: LabTry): Promise<LabOutcome> {
+async function lookAtHost({ begin, report, signal }: LabTry): Promise<LabOutcome> {
   begin('host');
   const lacking = probe().find(finding => finding.needed && !finding.ok);
   if (lacking)
     return { impossible: `${lacking.what}: ${lacking.why}`, ...(lacking.next && { next: lacking.next }) };
-  await ensurePrograms(report);
+  await ensurePrograms(report, signal);
   return null;
 }
 
 async function makeParts(backend: Backend, { begin, report, signal }: LabTry): Promise<void> {
   begin('builder');
-  await ensureBuilder(report, signal);
+  if (!releasesAddress()) await ensureBuilder(report, signal);
   begin('kernel');
   await engineOf(backend, [], report, signal);
   begin('image');
-  await ensureImage({ report, signal });
+  await ensureImage({ report, signal, forLab: true });
 }
 
 async function bringUp(lab: Lab, plan: string, paths: StatePaths, { report, signal }: LabTry): Promise<void> {

@@ -101,3 +101,14 @@ export const localServeArgv = (dir: string, spool: string, workdir: string): str
   workdir,
   'user',
 ];
+
+/** Asks the shared connection to add or cancel a port on the machine's loopback address that leads to `port` on ours. */
+export const forwardArgv = (
+  target: SshTarget,
+  socket: string,
+  request: 'forward' | 'cancel',
+  port: number,
+): string[] => [
+  ...['-F', '/dev/null', '-S', socket, '-O', request],
+  ...['-R', `127.0.0.1:0:127.0.0.1:${port}`, '--', target.name],
+];

@@ -5,7 +5,16 @@
 import { spawn } from 'node:child_process';
 import { Duplex, PassThrough } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
-import { bootstrapCommand, channelArgv, masterArgv, serveCommand, shellArgv, tunnelArgv } from './argv.ts';
+import { execa } from 'execa';
+import {
+  bootstrapCommand,
+  channelArgv,
+  forwardArgv,
+  masterArgv,
+  serveCommand,
+  shellArgv,
+  tunnelArgv,
+} from './argv.ts';
 import type { Carrier } from './carrier.ts';
 import { READY } from './carrier.ts';
 import { Channel } from './channel.ts';
@@ -81,6 +90,19 @@ export class SshCarrier implements Carrier {
       ssh.stdout.destroy();
       ssh.kill();
     });
+  }
+
+  /** A port on the machine that leads to `local` here while this connection lasts. Undefined if sshd forbids that. */
+  async forward(local: number): Promise<{ port: number; cancel(): Promise<unknown> } | undefined> {
+    const { socket } = await this.#connected();
+    const ask = (request: 'forward' | 'cancel') =>
+      execa(this.#program, forwardArgv(this.#target, socket, request, local), {
+        stdin: 'ignore',
+        timeout: CONNECT_MS,
+        reject: false,
+      });
+    const port = Number((await ask('forward')).stdout);
+    return port > 0 ? { port, cancel: () => ask('cancel') } : undefined;
   }
 
   async close(): Promise<void> {

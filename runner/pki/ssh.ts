@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { execaSync } from 'execa';
 import { KfsError } from '../../base/errors.ts';
+import { installLine } from '../../base/host-packages.ts';
 import type { Plan, PlannedMachine } from '../plan/plan.ts';
 import type { StatePaths } from '../state.ts';
 import { create, has, readIf, replace } from './files.ts';
@@ -66,7 +67,7 @@ function keygen(...args: string[]): string {
   } catch (error) {
     const { code, stderr } = error as NodeJS.ErrnoException & { stderr?: string };
     if (code === 'ENOENT') {
-      const next = 'install OpenSSH (on Debian: sudo apt-get install openssh-client)';
+      const next = `install OpenSSH: ${installLine([{ package: 'openssh-client' }])}`;
       throw new KfsError('host-unsupported', "ssh-keygen isn't installed", { next });
     }
     const next = 'delete the file and its .pub, then run `kfs pki init ssh` again';

@@ -1,6 +1,7 @@
 /** From the plan to what a step sees, and to the same as a file that any shell can source. */
 
 import { delimiter } from 'node:path';
+import { borrowedFolder } from '../../base/borrowed.ts';
 import { KfsError } from '../../base/errors.ts';
 import { shellQuote } from '../../base/shell-word.ts';
 import type { StatePaths } from '../state.ts';
@@ -62,7 +63,7 @@ function machineOf(plan: Plan | null, name: string) {
 
 /**
  * The environment as a file to source, in the sh that bash, dash and zsh share. Of PATH only our two first
- * entries are written, as an addition to the PATH of the shell that sources it, once however often.
+ * entries and the borrowed tools are written, as an addition to the PATH of the shell that sources it, once however often.
  */
 export function renderEnv(env: Record<string, string>): string {
   const exports = Object.entries(env)
@@ -73,6 +74,7 @@ export function renderEnv(env: Record<string, string>): string {
 }
 
 function renderPath(path: string): string {
-  const ours = shellQuote(path.split(delimiter).slice(0, 2).join(delimiter));
+  const folders = path.split(delimiter).filter((folder, index) => index < 2 || folder === borrowedFolder());
+  const ours = shellQuote(folders.join(delimiter));
   return `case ":$PATH:" in *:${ours}:*) ;; *) export PATH=${ours}:"$PATH" ;; esac\n`;
 }

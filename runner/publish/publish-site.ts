@@ -26,7 +26,7 @@ export async function publishSite({ pdf: named, ...options }: PublishOptions): P
       next: 'create it with `kfs build --pdf FILE`',
     });
   const downloads: Downloads = {};
-  const files: Record<string, string> = {};
+  const files: Record<string, string> = { ...options.files };
   if (hasPdf) {
     downloads.pdf = { file: `${name}.pdf`, bytes: statSync(pdf).size };
     files[downloads.pdf.file] = pdf;

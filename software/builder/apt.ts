@@ -33,3 +33,6 @@ APT::Sandbox::User "root";
 CONF
 export APT_CONFIG=/tmp/apt/apt.conf
 `;
+
+/** A pattern for every build of the same program, because a fix in Debian removes the former revision from the archive. */
+export const anyRevision = (version: string): string => `${version.replace(/-[^-]*$/, '-')}*`;

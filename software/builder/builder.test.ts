@@ -34,7 +34,7 @@ test('a host without Debian archives has none', () => {
   assert.equal(parseTargets('http://mirror.example/ubuntu/|noble|Packages|Ubuntu|Ubuntu'), undefined);
 });
 
-test('Ubuntu is told where Debian is, and checks what comes from there with the keys of Debian', () => {
+test('a reader can name the mirror, and a builder does without backports once that is closed', () => {
   const told =
     parseTold(' http://mirror.example/debian/  http://mirror.example/debian-security ') ?? assert.fail();
   assert.deepEqual(told, {
@@ -42,17 +42,25 @@ test('Ubuntu is told where Debian is, and checks what comes from there with the 
     security: 'http://mirror.example/debian-security',
   });
   assert.equal(parseTold(''), undefined);
-  const argv = mmdebstrapArgv('/r', { ...told, options: [], keyring: '/keys.gpg' }, true);
-  assert.ok(argv.includes('deb [signed-by=/keys.gpg] http://mirror.example/debian trixie main'));
-  assert.ok(
-    argv.includes('deb [signed-by=/keys.gpg] http://mirror.example/debian-security trixie-security main'),
+  assert.throws(() => parseTold('mirror.example/debian'), /KFS_DEBIAN_MIRROR/);
+  const sources = (backports: boolean) =>
+    mmdebstrapArgv('/r', { ...told, options: [] }, backports).filter(word => word.startsWith('deb '));
+  assert.deepEqual(sources(false), [
+    'deb http://mirror.example/debian trixie main',
+    'deb http://mirror.example/debian trixie-updates main',
+    'deb http://mirror.example/debian-security trixie-security main',
+  ]);
+  assert.ok(sources(true).includes('deb http://mirror.example/debian trixie-backports main'));
+});
+
+test("the list of mirrors in Debian's cloud images is no archive", () => {
+  assert.equal(
+    parseTargets('mirror+file:/etc/apt/mirrors/debian.list/|trixie|Packages|Debian|Debian'),
+    undefined,
   );
 });
 
-test('root needs no user namespace to make or to enter the builder, others do', () => {
-  const mirror = { archive: 'http://mirror.example/debian', options: [] };
-  assert.ok(mmdebstrapArgv('/r', mirror, true).includes('--mode=root'));
-  assert.ok(mmdebstrapArgv('/r', mirror, false).includes('--mode=unshare'));
+test('root needs no user namespace to enter the builder, others do', () => {
   assert.ok(!insideArgv('/r', ['true'], {}, true).includes('--user'));
   assert.ok(insideArgv('/r', ['true'], {}, false).includes('--map-root-user'));
 });
@@ -114,17 +122,16 @@ const skip = process.getuid?.() === 0 || namespaces.ok ? false : `no builder her
 describe('the builder', { skip, timeout: 900_000 }, () => {
   let builder: Builder;
 
-  test('is there, with the compiler, the kernel source and the emulator that are pinned', async () => {
+  test('is there, with a compiler and an emulator, and without what Debian deletes', async () => {
     builder = await ensureBuilder();
     const { output } = await builder.run([
       'sh',
       '-c',
-      'go version; ls /usr/src; qemu-system-x86_64 --version',
+      'go version; ls /usr/src; cat /etc/apt/sources.list; qemu-system-x86_64 --version',
     ]);
-    assert.match(output, /go1\.26\./);
-    assert.match(output, /linux-source-7\.2/);
-    assert.match(output, /version 1[1-9]/);
-    assert.match(await builder.version('golang-1.26-go'), /^1\.26/);
+    assert.match(output, /go version go1/);
+    assert.doesNotMatch(output, /linux-source|backports/);
+    assert.match(output, /QEMU emulator version/);
   });
 
   test('shows the folders that are named, writable, and works in the one that is asked for', async () => {

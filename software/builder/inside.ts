@@ -1,4 +1,5 @@
-/** How a command is run in the builder: pure functions from options to an argument list. */
+/** How a command is run in the builder: from options to an argument list. */
+import { unshareProgram } from './namespaces.ts';
 
 export interface Bind {
   /** A file or folder of the host. */
@@ -34,9 +35,14 @@ done
 shift
 mount --rbind /dev "$root/dev"; mount --rbind /sys "$root/sys"; mount -t proc proc "$root/proc"
 mkdir -p "$root$cwd"
-for file in /etc/resolv.conf /etc/ssl/certs/ca-certificates.crt; do
-  if [ -e "$file" ] && [ -e "$root$file" ]; then mount --bind "$(readlink -f "$file")" "$root$file"; fi
-done
+share() {
+  for file; do
+    if [ -s "$file" ] && [ -e "$root$1" ]; then mount --bind "$(readlink -f "$file")" "$root$1"; break; fi
+  done
+}
+share /etc/resolv.conf
+share /etc/hosts
+share /etc/ssl/certs/ca-certificates.crt /etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem /etc/ssl/ca-bundle.pem
 mount -o remount,bind,ro "$root" 2>/dev/null || true
 exec chroot "$root" sh -c 'cd "$1"; shift; exec "$@"' sh "$cwd" "$@"
 `;
@@ -47,7 +53,7 @@ export const USER_NAMESPACES = ['--user', '--map-auto', '--map-root-user', '--mo
 /** Namespaces to enter a chroot in: root needs no user namespace. */
 export function unshareArgv(asRoot: boolean): string[] {
   const namespaces = asRoot ? ['--mount', '--pid'] : USER_NAMESPACES;
-  const unshare = ['unshare', ...namespaces, '--fork', '--kill-child', '--'];
+  const unshare = [unshareProgram(), ...namespaces, '--fork', '--kill-child', '--'];
   return ['setpriv', '--pdeathsig', 'KILL', '--', ...unshare]; // all of it ends with who started it
 }
 
@@ -69,7 +75,7 @@ export function insideEnv(
 ): Record<string, string> {
   const kept = Object.entries(host).filter(([name, value]) => PASSED.test(name) && value !== undefined);
   return {
-    PATH: '/usr/lib/go-1.26/bin:/usr/sbin:/usr/bin:/sbin:/bin',
+    PATH: '/usr/sbin:/usr/bin:/sbin:/bin',
     HOME: '/root',
     LANG: 'C.UTF-8',
     TZ: 'UTC',

@@ -1,8 +1,7 @@
-/** Where this host gets Debian from: its own apt says it, so no host name is written in this project. */
+/** Where this host gets Debian from: where its own apt does, or else from Debian itself. */
 
 import { execa } from 'execa';
 import { KfsError } from '../../base/errors.ts';
-import { ensurePackages } from '../../base/host-packages.ts';
 
 export interface DebianMirror {
   /** Base of the archive, without a slash at the end. */
@@ -11,16 +10,9 @@ export interface DebianMirror {
   security?: string;
   /** apt options that the host reaches it through, such as a proxy: `Name "value"`. */
   options: string[];
-  /** File of Debian's keys, where the host's own apt does not trust them: on Ubuntu and other relatives. */
-  keyring?: string;
 }
 
-const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
-const KEYS = {
-  package: 'debian-archive-keyring',
-  why: 'contains the keys with which Debian signs its archive',
-  probe: KEYRING,
-};
+const PUBLIC = 'http://deb.debian.org/debian';
 
 /** One line for each index that the host's apt would fetch. */
 const FORMAT = '$(REPO_URI)|$(SUITE)|$(CREATED_BY)|$(ORIGIN)|$(LABEL)';
@@ -31,31 +23,34 @@ export async function debianMirror(env: NodeJS.ProcessEnv = process.env): Promis
   const targets = await execa('apt-get', ['indextargets', '--format', FORMAT]).catch(() => ({ stdout: '' }));
   const own = parseTargets(targets.stdout);
   const told = parseTold(env.KFS_DEBIAN_MIRROR ?? '');
-  if (own) return { ...(told ?? own), options };
-  if (told) {
-    await ensurePackages([KEYS]);
-    return { ...told, options, keyring: KEYRING };
-  }
-  throw new KfsError('host-unsupported', "apt's configuration on this host names no Debian archive", {
-    next: 'name the Debian archive: export KFS_DEBIAN_MIRROR="http://deb.debian.org/debian http://deb.debian.org/debian-security"',
-  });
+  return { ...(told ?? own ?? { archive: PUBLIC, security: `${PUBLIC}-security` }), options };
 }
+
+/** The proxy of the host's apt. */
+export const proxyOf = ({ archive, options }: DebianMirror): string | undefined =>
+  options.join('\n').match(new RegExp(`^Acquire::${archive.split(':')[0]}::Proxy "(http.*)"`, 'im'))?.[1];
 
 export function parseTold(text: string): { archive: string; security?: string } | undefined {
   const [archive, security] = text.split(/\s+/).filter(Boolean).map(trim);
+  if ([archive, security].some(uri => uri !== undefined && !isWeb(uri)))
+    throw new KfsError('usage', "KFS_DEBIAN_MIRROR isn't an address that begins with http:// or https://", {
+      next: 'write it like "http://example.org/debian http://example.org/debian-security", or unset it',
+    });
   return archive ? { archive, ...(security ? { security } : {}) } : undefined;
 }
 
 /** A line of sources.list. */
-export const sourceLine = ({ keyring }: Pick<DebianMirror, 'keyring'>, uri: string, suite: string): string =>
-  `deb ${keyring ? `[signed-by=${keyring}] ` : ''}${uri} ${suite} main`;
+export const sourceLine = (uri: string, suite: string): string => `deb ${uri} ${suite} main`;
+
+/** apt also knows `cdrom:`, and `mirror+file:` in Debian's cloud images. Neither works outside the host's own apt. */
+const isWeb = (uri: string): boolean => /^https?:\/\//.test(uri);
 
 /** Finds the archive among apt's targets; by its origin, or by its path where apt has not been updated yet. */
 export function parseTargets(text: string): { archive: string; security?: string } | undefined {
   const rows = text
     .split('\n')
     .map(line => line.split('|'))
-    .filter(row => row[2] === 'Packages');
+    .filter(row => row[2] === 'Packages' && isWeb(row[0]!));
   const isSecurity = (row: string[]) => row[4] === 'Debian-Security' || /debian-security\/?$/.test(row[0]!);
   const archive = rows.find(
     row => !isSecurity(row) && (row[3] === 'Debian' || (!row[3] && /\/debian\/?$/.test(row[0]!))),

@@ -1,17 +1,25 @@
 /** Whether a user may make namespaces on this host. Tried for real: the rules differ too much to be read off settings. */
 import { existsSync, readFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
+import { join } from 'node:path';
 import { execaSync } from 'execa';
+import { findProgram, installLine } from '../../base/host-packages.ts';
+import { shellQuote } from '../../base/shell-word.ts';
 
 export interface Denied {
   why: string;
   next: string;
 }
 
+/** The copy that apparmor.sh has allowed to make namespaces, if there is one. */
+export const unshareProgram = (): string => findProgram('/usr/local/libexec/kfs/unshare') ?? 'unshare';
+
 /** `flags` are those of unshare(1). undefined when they may be made. */
 export function namespacesDenied(flags: string[]): Denied | undefined {
-  const tried = execaSync('unshare', [...flags, '--fork', 'true'], { reject: false });
+  const tried = execaSync(unshareProgram(), [...flags, '--fork', 'true'], { reject: false });
   if (!tried.failed) return undefined;
+  if (tried.code === 'ENOENT')
+    return { why: "unshare isn't installed", next: installLine([{ package: 'util-linux' }]) };
   const said = (tried.stderr || String(tried.shortMessage)).trim();
   const remedy = /sub[ug]id/.test(said) ? moreUsers() : remedyOf();
   return { why: `users may not create namespaces here: ${remedy.why ?? said}`, next: remedy.next };
@@ -23,13 +31,17 @@ interface Remedy {
   next: string;
 }
 
-function remedyOf(): Remedy {
-  const value = (name: string) => {
-    const file = `/proc/sys/${name.replaceAll('.', '/')}`;
-    return existsSync(file) ? readFileSync(file, 'utf8').trim() : undefined;
-  };
-  const apparmor = 'kernel.apparmor_restrict_unprivileged_userns';
-  if (value(apparmor) === '1') return { next: `sudo sysctl ${apparmor}=0` };
+function sysctl(name: string): string | undefined {
+  const file = `/proc/sys/${name.replaceAll('.', '/')}`;
+  return existsSync(file) ? readFileSync(file, 'utf8').trim() : undefined;
+}
+
+export function remedyOf(value = sysctl): Remedy {
+  if (value('kernel.apparmor_restrict_unprivileged_userns') === '1')
+    return {
+      why: 'AppArmor allows them only for programs with a profile',
+      next: `sudo sh ${shellQuote(join(import.meta.dirname, 'apparmor.sh'))}`,
+    };
   if (value('kernel.unprivileged_userns_clone') === '0')
     return { next: 'sudo sysctl kernel.unprivileged_userns_clone=1' };
   const most = 'user.max_user_namespaces';

@@ -3,14 +3,15 @@
 export const RELEASE = 'trixie';
 export const BACKPORTS = `${RELEASE}-backports`;
 
-/** Source packages whose newer version in backports is wanted (what exists only there needs no pin). */
+/** Source packages whose newer version in backports is wanted. Once backports is closed, the release's own will do. */
 export const FROM_BACKPORTS = ['qemu', 'seabios', 'ipxe', 'edk2'];
 
 /** Debian packages by what they are for. */
 export const PACKAGES = {
   base: ['ca-certificates', 'git', 'patch', 'python3', 'rsync', 'xz-utils', 'zstd', 'cpio'],
-  go: ['golang-1.26-go', 'gcc', 'libc6-dev', 'pkg-config', 'libblkid-dev'],
-  kernel: ['linux-source-7.2', 'make', 'flex', 'bison', 'bc', 'libelf-dev', 'kmod'],
+  // This Go only fetches the pinned one.
+  go: ['golang-go', 'gcc', 'libc6-dev', 'pkg-config', 'libblkid-dev'],
+  kernel: ['make', 'flex', 'bison', 'bc', 'libelf-dev', 'kmod'],
   emulator: ['qemu-system-x86', 'qemu-utils', 'ipxe-qemu', 'ovmf', 'seabios'],
   image: [
     'mmdebstrap',
@@ -28,3 +29,10 @@ export const PACKAGES = {
 };
 
 export const ALL_PACKAGES = Object.values(PACKAGES).flat();
+
+/** The seed has these, besides Debian's essential packages: what makes the builder, and what the host may borrow. */
+export const SEED_PACKAGES = [
+  ...['mmdebstrap', 'apt', 'debian-archive-keyring', 'mount', 'mawk'],
+  ...['curl', 'jq', 'openssl'],
+  ...['iproute2', 'dnsmasq-base', 'nftables', 'slirp4netns', 'netcat-openbsd', 'mtools'],
+];

@@ -13,6 +13,8 @@ import { cached, cacheFolder, digestOf, type Report } from '../builder/cache.ts'
 import { discard } from '../builder/discard.ts';
 import { type DebianMirror, debianMirror } from '../builder/mirror.ts';
 import { RELEASE } from '../builder/packages.ts';
+import { fetchPublished } from '../published/fetch.ts';
+import { isFetched } from '../published/list.ts';
 import { adoptImage, changedImageFiles, listDigests } from './digests.ts';
 import { ensureLoaders } from './loaders.ts';
 
@@ -32,24 +34,35 @@ export interface ImageOptions {
   signal?: AbortSignal;
   /** Ask Debian anew, as packages of today may be newer than those in the cache; these stay until the new are there. */
   fresh?: boolean;
+  /** A published image will do. Nobody can reproduce its bytes, so real machines get one that was built here. */
+  forLab?: boolean;
 }
 
 /**
  * Returns the folder of the image, making it first when it is not in the cache (about three minutes), or when one of
  * its files changed since.
  */
-export async function ensureImage({ report = () => {}, signal, fresh }: ImageOptions = {}): Promise<string> {
+export async function ensureImage({
+  report = () => {},
+  signal,
+  fresh,
+  forLab,
+}: ImageOptions = {}): Promise<string> {
   const path = imageFolder();
   await adoptImage(path);
-  return cached({
+  const wanted = {
     path,
     what: 'the operating-system image',
-    space: 8 * GIB,
     report,
     signal,
     changed: changedImageFiles,
-    fresh,
     discard,
+  };
+  if (forLab && !fresh && (await fetchPublished({ ...wanted, phase: 'image' }))) return path;
+  return cached({
+    ...wanted,
+    space: 8 * GIB,
+    fresh: fresh || (!forLab && isFetched(path)),
     make: async draft => {
       const builder = await ensureBuilder(report, signal);
       const packages = await ensureImagePackages(builder, { report, signal, fresh });
@@ -70,6 +83,9 @@ export async function madeImage(only?: readonly string[]): Promise<string> {
   const message = `the image has changed since it was built: ${changed.join(', ')}`;
   throw new KfsError('image-failed', message, { next: 'build the image again: kfs image build' });
 }
+
+export const hasImage = (forLab: boolean): boolean =>
+  existsSync(imageFolder()) && (forLab || !isFetched(imageFolder()));
 
 /** Where the image of these sources is, or will be. */
 export const imageFolder = (): string =>

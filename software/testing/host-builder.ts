@@ -11,8 +11,6 @@ export function hostBuilder(script: string): Builder & { compiled: string[] } {
   return {
     root: '/',
     id: 'host',
-    packages: async () => '',
-    version: async () => '',
     argv: command => command,
     compiled,
     async run(command: string[], options: RunOptions & Watch = {}): Promise<Finished> {

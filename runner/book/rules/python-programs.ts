@@ -1,10 +1,11 @@
 /** Rule `pyflakes`: syntax errors, undefined names, and unused names in the Python programs inside steps. */
+
+import { installLine } from '../../../base/host-packages.ts';
 import type { Finding } from '../finding.ts';
 import { type Linted, programsInside, runOn } from './linter.ts';
 import type { StepText } from './rule.ts';
 
-export const PYFLAKES_MISSING =
-  "pyflakes3 isn't installed, so the Python programs weren't checked (to install it: sudo apt-get install pyflakes3)";
+export const PYFLAKES_MISSING = `pyflakes3 isn't installed, so the Python programs weren't checked (to install it: ${installLine([{ package: 'pyflakes3' }])})`;
 
 /** `pyflakes`: the program to call; tests name another. */
 export async function pythonPrograms(texts: readonly StepText[], pyflakes = 'pyflakes3'): Promise<Linted> {

@@ -39,7 +39,7 @@ test('shell-syntax: what bash cannot read, at its line, checks too', async () =>
 test('shellcheck: a program that is missing is said once, with how to install it', async () => {
   const result = await shellPrograms(texts(step('a', 'x'), step('b', 'y')), '/nowhere/shellcheck');
   assert.deepEqual(result, { findings: [], notice: SHELLCHECK_MISSING });
-  assert.match(SHELLCHECK_MISSING, /apt-get install shellcheck/);
+  assert.match(SHELLCHECK_MISSING, /to install it: .* shellcheck/i);
 });
 
 const needsShellcheck = { skip: hasShellcheck ? false : "shellcheck isn't installed" };

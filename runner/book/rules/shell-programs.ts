@@ -2,6 +2,8 @@
  * Rules `shell-syntax` and `shellcheck`: what the shell itself and shellcheck say of each text, and of the shell
  * programs inside it. Each linter is started once.
  */
+
+import { installLine } from '../../../base/host-packages.ts';
 import type { Finding } from '../finding.ts';
 import { type Linted, programsInside, runOn, type Source } from './linter.ts';
 import type { StepText } from './rule.ts';
@@ -9,8 +11,7 @@ import type { StepText } from './rule.ts';
 /** As the runner starts it; shellcheck takes `-e` from it and does not ask for `cd … || exit`. */
 const HEADER = '#!/bin/bash -eu\n';
 
-export const SHELLCHECK_MISSING =
-  "shellcheck isn't installed, so its checks were skipped (to install it: sudo apt-get install shellcheck)";
+export const SHELLCHECK_MISSING = `shellcheck isn't installed, so its checks were skipped (to install it: ${installLine([{ package: 'shellcheck' }])})`;
 
 /** `shellcheck`: the program to call; tests name another. */
 export async function shellPrograms(texts: readonly StepText[], shellcheck = 'shellcheck'): Promise<Linted> {

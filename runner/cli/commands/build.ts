@@ -5,12 +5,14 @@ import type { BuildOptions } from '../../publish/build-site.ts';
 import { CHECKOUT, INSTALLED } from '../../state.ts';
 import { globals, paint } from '../context.ts';
 import { interruptible } from '../terminal/interruptible.ts';
+import { progressLine } from '../terminal/progress.ts';
 
 interface Flags {
   base: string;
   out: string;
   pdf?: string | true;
   withPdf?: string;
+  withSoftware?: boolean;
   paper: string;
   quiet: boolean;
 }
@@ -30,11 +32,12 @@ export function register(program: Command): void {
       '--with-pdf <file>',
       'a PDF for the site to offer (default: the one that --pdf has written here, if any)',
     )
+    .option('--with-software', "add the built software and the lab's kernel and image, for readers to fetch")
     .addOption(
       new Option(
         '--pdf [file]',
         "write a PDF instead of the site (default: named after the book's title, in the current directory)",
-      ).conflicts(['base', 'out', 'withPdf']),
+      ).conflicts(['base', 'out', 'withPdf', 'withSoftware']),
     )
     .addOption(new Option('--paper <size>', 'paper of the PDF').choices(['a4', 'letter']).default('a4'))
     .option('--quiet', 'print only errors', false)
@@ -68,7 +71,7 @@ poppler-utils. kfs installs them if that needs no password.
 /** What was written, as `--json` tells it. */
 async function write(
   book: string,
-  { base, out, pdf, withPdf, paper }: Flags,
+  { base, out, pdf, withPdf, withSoftware, paper }: Flags,
   signal: AbortSignal,
   log: BuildOptions['log'],
 ): Promise<{ out: string; base?: string; pages?: number }> {
@@ -78,6 +81,12 @@ async function write(
     return printBook({ book, paper, file, signal, say: text => log?.(`${text}\n`) });
   }
   const { publishSite } = await import('../../publish/publish-site.ts');
-  await publishSite({ book, base, out, pdf: withPdf, signal, log });
+  const { prepareReleases } = await import('../../publish/releases.ts');
+  const files = withSoftware ? await prepareReleases(log ? progressLine() : () => {}, signal) : {};
+  await publishSite({ book, base, out, pdf: withPdf, files, signal, log });
+  if (withSoftware)
+    log?.(
+      "commit content/published.SHA256SUMS, and name the site's directory releases in content/book.yaml\n",
+    );
   return { out: resolve(out), base };
 }

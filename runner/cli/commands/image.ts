@@ -1,17 +1,18 @@
 /** `kfs image …`: the machines' operating system, their configs, and the stick. */
 
-import { existsSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
-import { ensureImage, imageFolder, madeImage } from '../../../software/os-image/build.ts';
+import { ensureImage, hasImage, imageFolder, madeImage } from '../../../software/os-image/build.ts';
 import { remarksOn, writeConfig } from '../../../software/os-image/config.ts';
 import { imageDigest } from '../../../software/os-image/digests.ts';
 import { placeImage } from '../../../software/os-image/place.ts';
 import { makeStick, type StickMachine, verifyStick } from '../../../software/os-image/stick.ts';
+import { planOnDisk } from '../../cluster/open.ts';
 import { jobOf } from '../../install/machines.ts';
 import { loadPlan } from '../../plan/load.ts';
+import { ofLab } from '../../plan/plan.ts';
 import { type Globals, globals } from '../context.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { progressLine } from '../terminal/progress.ts';
@@ -29,7 +30,7 @@ export function register(program: Command): void {
       const { paths, json } = globals(command);
       const report = progressLine();
       await interruptible(async signal => {
-        const folder = await ensureImage({ report, signal, fresh });
+        const folder = await ensureImage({ report, signal, fresh, forLab: isForLab(globals(command)) });
         await placeImage(folder, paths.mirror, { report, signal });
         print(await describe(folder), json);
       });
@@ -39,13 +40,16 @@ export function register(program: Command): void {
     .description("show the image's directory, size, and digest")
     .option('--check', "exit with code 1 if the image isn't built")
     .action(async ({ check }: { check?: boolean }, command: Command) => {
-      if (existsSync(imageFolder())) return print(await describe(imageFolder()), globals(command).json);
+      if (hasImage(isForLab(globals(command))))
+        return print(await describe(imageFolder()), globals(command).json);
       printResult(globals(command), { built: false }, "the image isn't built yet: kfs image build");
       if (check) process.exitCode = 1;
     });
   registerConfig(image);
   registerStick(image);
 }
+
+const isForLab = (context: Globals): boolean => ofLab(planOnDisk(context) ?? null);
 
 function registerConfig(image: Command): void {
   image
@@ -86,6 +90,10 @@ function registerStick(image: Command): void {
       const context = globals(command);
       const machines = machinesOf(context, flags.configs);
       const image = await madeImage();
+      if (!hasImage(isForLab(context)))
+        throw new KfsError('image-failed', 'the image was fetched, so it is only for the lab', {
+          next: 'kfs image build',
+        });
       await interruptible(signal =>
         makeStick({ image, machines, out: flags.out, report: progressLine(), signal }),
       );

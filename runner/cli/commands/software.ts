@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import { registerBuild } from './software/build.ts';
 import { registerMirror } from './software/mirror.ts';
 import { registerNews } from './software/news.ts';
+import { registerTools } from './software/tools.ts';
 
 export function register(program: Command): void {
   const software = program
@@ -11,5 +12,6 @@ export function register(program: Command): void {
     .description("build the cluster's programs from source, and verify them");
   registerBuild(software);
   registerNews(software);
+  registerTools(software);
   registerMirror(program);
 }

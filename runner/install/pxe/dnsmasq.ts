@@ -4,7 +4,8 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { execa, execaSync } from 'execa';
 import { KfsError } from '../../../base/errors.ts';
-import { ensurePackages, findProgram } from '../../../base/host-packages.ts';
+import { findProgram } from '../../../base/host-packages.ts';
+import { borrowTools } from '../../../software/builder/tools.ts';
 
 export interface Dnsmasq {
   /** Starts it again, after its configuration has changed. */
@@ -36,15 +37,9 @@ while true; do
 done
 `;
 
-export const DNSMASQ = {
-  package: 'dnsmasq-base',
-  why: 'tells machines on the network from where to start',
-  probe: 'dnsmasq',
-};
-
 /** Throws when it cannot have its ports. `onLine` gets what it logs. */
 export async function startDnsmasq(config: string, onLine: (line: string) => void): Promise<Dnsmasq> {
-  await ensurePackages([DNSMASQ]);
+  await borrowTools(['dnsmasq']);
   const prefix = asRoot();
   // It reads packets from anybody, so it must be neither root nor the owner of the keys once it has its ports.
   const mode = canChangeUser() ? ['--keep-in-foreground', '--user=nobody'] : ['--no-daemon'];

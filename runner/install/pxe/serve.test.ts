@@ -6,8 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { promisify } from 'node:util';
-import { ensurePackages } from '../../../base/host-packages.ts';
-import { DNSMASQ } from './dnsmasq.ts';
+import { borrowTools } from '../../../software/builder/tools.ts';
 import { noWire, onWire } from './testing/wire.ts';
 
 const run = promisify(execFile);
@@ -32,7 +31,7 @@ describe('a machine that starts from the network', { skip: noWire, timeout: 300_
   let scene: Scene;
 
   before(async () => {
-    await ensurePackages([DNSMASQ]);
+    await borrowTools(['dnsmasq']);
     const program = join(import.meta.dirname, 'testing', 'scene.ts');
     const { stdout } = await run(...onWire(process.execPath, program, folder), {
       env: { ...process.env, TMPDIR: folder },

@@ -30,7 +30,7 @@ describe() {
   local name boot
   read -r boot </proc/sys/kernel/random/boot_id
   printf '%s %s %s %s %s\n' "$boot" "$2" "$3" "$4" "$work" >"$dir/job"
-  for name in PATH HOME USER LOGNAME SHELL LANG LC_ALL; do
+  for name in PATH HOME USER LOGNAME SHELL LANG LC_ALL XDG_CACHE_HOME KFS_RELEASES KFS_DEBIAN_MIRROR; do
     [[ -v $name ]] && printf 'export %s=%q\n' "$name" "${!name}"
   done >"$dir/session"
   : >"$dir/out"
@@ -67,5 +67,5 @@ launch_unit() {
     fi
   fi
   [[ -e /var/lib/systemd/linger/$(id -un) ]] || return
-  XDG_RUNTIME_DIR=${XDG_RUNTIME_DIR:-/run/user/$UID} systemd-run --user "${unit[@]}" "${run[@]}"
+  XDG_RUNTIME_DIR=${XDG_RUNTIME_DIR:-/run/user/$UID} systemd-run --user --setenv=PATH="$PATH" "${unit[@]}" "${run[@]}"
 }

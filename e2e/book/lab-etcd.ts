@@ -6,15 +6,22 @@ import { inFreshLab } from './fresh-lab.ts';
 
 const CHAPTERS = ['--from', 'one-machine/roots-of-trust', '--to', 'one-machine/etcd'];
 
+/** As behind NAT: the machine can't open a connection to the workstation, so its software must come through ssh. */
+const FIREWALL = `add table inet workstation
+add chain inet workstation input { type filter hook input priority 0; }
+add rule inet workstation input iifname != lo tcp flags & (syn | ack) == syn drop`;
+
 export const labEtcdSuite: Suite = {
   name: 'lab-etcd',
   scope: 'lab',
   minutes: 10,
   beside: true,
-  about: 'the book on a lab machine, from an empty disk through etcd, with --prove and then --twice',
+  about:
+    'the book through etcd on a lab machine that cannot reach the workstation, with --prove and then --twice',
   run: inLab(({ signal, keep }) =>
     inFreshLab('lab-etcd', { signal, keep }, state =>
       inTurn([
+        () => succeeds(state, ['lab', 'exec', '--', 'nft', FIREWALL], signal),
         () => runBook(state, ['--to', 'plan-env', '--fresh'], signal),
         () => succeeds(state, ['software', 'build', 'etcd'], signal),
         () => runBook(state, [...CHAPTERS, '--fresh', '--prove', '--destroy', 'n1'], signal),

@@ -11,7 +11,6 @@ import { execa } from 'execa';
 import { ensurePackages } from '../../base/host-packages.ts';
 import { proposePlan } from '../../lab/spec.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import { DNSMASQ } from '../../runner/install/pxe/dnsmasq.ts';
 import { dhcpConfig } from '../../runner/install/pxe/proxy.ts';
 import { environmentFor } from '../../runner/plan/environment.ts';
 import { parsePlan } from '../../runner/plan/load.ts';
@@ -32,7 +31,10 @@ const PLAN = proposePlan(3, 'uml', 'lab/ssh_config').replace(
 );
 
 test('every device, also the workstation, can renew its address at the address that moves, and an armed PC still starts', async t => {
-  await ensurePackages([DNSMASQ, { package: 'nftables', why: "loads the book's rules", probe: 'nft' }]);
+  await ensurePackages([
+    { package: 'dnsmasq-base', why: 'gives leases', probe: 'dnsmasq' },
+    { package: 'nftables', why: "loads the book's rules", probe: 'nft' },
+  ]);
   const cwd = mkdtempSync(join(tmpdir(), 'kfs-renewals-'));
   t.after(() => rmSync(cwd, { recursive: true }));
   chmodSync(cwd, 0o755);

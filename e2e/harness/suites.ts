@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { CHECKOUT } from '../../runner/state.ts';
 import { agedSuite } from '../aged/suite.ts';
+import { bareSuite, workstationsSuite } from '../bare/suites.ts';
 import { firstPagesSuite, headlessSuite } from '../book/headless.ts';
 import { joiningSuite } from '../book/joining.ts';
 import { labBookSuite } from '../book/lab-book.ts';
@@ -79,6 +80,7 @@ export const SUITES: Suite[] = [
 
   labBuildSuite,
   labEtcdSuite,
+  bareSuite,
   unitSuite(
     {
       name: 'builder',
@@ -145,6 +147,7 @@ export const SUITES: Suite[] = [
     },
     FILES.network,
   ),
+  workstationsSuite,
   ...VOLUME_SUITES,
   machinesSuite,
   threeSuite,

@@ -7,17 +7,6 @@ const log = { machine: 'journalctl --unit=etcd.service --since=-2min --output=ca
 
 export const ETCD: Mistake[] = [
   {
-    title: 'the mirror cannot be reached',
-    chapter,
-    make: {
-      machine:
-        'nft add table inet trial; nft "add chain inet trial out { type filter hook output priority 0; }"; nft add rule inet trial out tcp dport 8080 reject with tcp reset',
-    },
-    try: ['run', 'etcd-mirror', '--force'],
-    row: 'curl: (7) Failed to connect',
-    cure: { machine: 'nft delete table inet trial' },
-  },
-  {
     title: 'a program was damaged on its way to the machine',
     chapter,
     make: { machine: 'sed -i "s/^..../0000/" /etc/kfs/etcd.SHA256SUMS' },

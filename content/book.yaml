@@ -351,3 +351,5 @@ parts:
       - { slug: shell, title: Shell idioms }
       - { slug: turns, title: Turns and health tests }
       - { slug: reference, title: Commands and plan fields }
+      - { slug: workstations, title: Other workstations }
+      - { slug: publishing, title: Publishing }

@@ -1,4 +1,4 @@
-/** `npm run picture`: takes the README's picture of the book as it is now, with a real runner and steps that have run. */
+/** `npm run picture`: takes the README's picture of the page Cluster, which plays the recording of a real power cut. */
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,9 +9,8 @@ import { openChromium } from '../runner/publish/pdf/chromium.ts';
 import { CHECKOUT, DEFAULT_STATE } from '../runner/state.ts';
 
 const PICTURE = join(CHECKOUT, 'public', 'pictures', 'readme.png');
-/** Its steps only look at the workstation. */
-const PAGE = '/one-machine/prerequisites/';
-const STEP = 'tools';
+/** In the recording, one machine is off by then, and its pods run on the others. */
+const SECOND = 125;
 
 const state = mkdtempSync(join(tmpdir(), 'kfs-picture-'));
 // Pages that `npm start` has built already needn't be built again.
@@ -26,10 +25,8 @@ try {
     once(createInterface(runner.stdout), 'line'),
     runner.then(() => ['{}']),
   ]);
-  const url = new URL(JSON.parse(line).url);
-  await kfs('run', 'before/how-to-read');
-  url.pathname = PAGE;
-  await photograph(url.href);
+  // Without the token, the page has no runner.
+  await photograph(new URL('/cluster/', JSON.parse(line).url).href);
   console.log(`wrote ${PICTURE}`);
 } finally {
   runner.kill('SIGINT');
@@ -40,17 +37,15 @@ try {
 async function photograph(url: string): Promise<void> {
   await using browser = await openChromium(new AbortController().signal);
   const page = await browser.newPage({
-    viewport: { width: 1360, height: 800 },
+    viewport: { width: 1360, height: 1000 },
     deviceScaleFactor: 1.5,
     colorScheme: 'light',
   });
   page.setDefaultTimeout(600_000);
   await page.goto(url);
-  const step = page.locator(`kfs-step[data-step="${STEP}"]`);
-  await step.getByRole('button', { name: `Run ${STEP} on workstation`, exact: true }).click();
-  await step.locator('.kfs-row[data-status="done"]').waitFor();
+  await page.getByRole('slider', { name: 'Position' }).fill(String(SECOND));
   await page.addStyleTag({ content: '.kfs-notice-bar { display: none }' });
-  await step.evaluate(element => element.scrollIntoView({ block: 'center' }));
+  await page.getByRole('slider', { name: 'Position' }).blur();
   await page.mouse.move(0, 0);
   await page.screenshot({ path: PICTURE, animations: 'disabled' });
 }

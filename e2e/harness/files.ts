@@ -7,6 +7,7 @@ import { testFiles } from './unit.ts';
 const NAMED = {
   builder: [
     'software/builder/builder.test.ts',
+    'lab/packages.test.ts',
     'software/os-image/stick.test.ts',
     'software/csi-rbd.test.ts',
   ],

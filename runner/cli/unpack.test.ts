@@ -51,6 +51,7 @@ test('installed by npm it runs from a copy, with the packages below it before th
   const kfs = project(root, modules);
   for (const name of ['one', 'two', '@scope/one', '@scope/two']) write(join(modules, name, 'is'), 'beside');
   for (const name of ['two', '@scope/two']) write(join(root, 'node_modules', name, 'is'), 'below');
+  mkdirSync(join(modules, '.bin'));
   symlinkSync('../book/kfs', join(modules, '.bin', 'kfs'));
 
   const copy = runs(join(modules, '.bin', 'kfs'));

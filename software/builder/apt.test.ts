@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { aptMeter } from './apt.ts';
+import { anyRevision, aptMeter } from './apt.ts';
 
 test('each package counts when it is fetched, unpacked and set up, and the rest of what apt says does not', () => {
   const told: [number, string][] = [];
@@ -27,4 +27,8 @@ test('more packages than were expected do not make it more than all', () => {
   });
   for (let nth = 0; nth < 10; nth++) line(`Get:${nth} a package`);
   assert.equal(last, 2 / 3);
+});
+
+test('a version stands for every revision of it', () => {
+  assert.deepEqual(['1:2.3.3-1', '1.0-rc1-2+b1', '17.'].map(anyRevision), ['1:2.3.3-*', '1.0-rc1-*', '17.*']);
 });

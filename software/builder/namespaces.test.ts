@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { testFolder } from '../testing/folder.ts';
-import { namespacesDenied } from './namespaces.ts';
+import { namespacesDenied, remedyOf } from './namespaces.ts';
 
 const here = namespacesDenied(['--user', '--map-root-user', '--net']);
 const skip = here ? `no namespace to try it in: ${here.why}` : false;
@@ -39,4 +39,9 @@ test('a lab is refused there, before a machine is made, with the same words', { 
     /this host can't run a lab: users may not create namespaces here: user\.max_user_namespaces is 0\n {2}→ sudo sysctl user\.max_user_namespaces=10000\n$/,
   );
   assert.equal(existsSync(join(state, 'lab', 'machines')), false);
+});
+
+test('on Ubuntu, the remedy is a profile, and the restriction stays on', () => {
+  const { next } = remedyOf(name => (name.includes('apparmor') ? '1' : undefined));
+  assert.ok(existsSync(next.match(/^sudo sh '?(.*apparmor\.sh)'?$/)?.[1] ?? ''), next);
 });

@@ -1,0 +1,42 @@
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { test } from 'node:test';
+import { borrowedFolder } from '../base/borrowed.ts';
+import { cacheFolder } from '../software/builder/cache.ts';
+import { ensureSeed } from '../software/builder/seed.ts';
+import { borrowTools, STEP_TOOLS, wrapper } from '../software/builder/tools.ts';
+import { testFolder } from '../software/testing/folder.ts';
+import { LAB_TOOLS } from './packages.ts';
+
+const seed = await ensureSeed();
+
+test("every tool starts with the seed's libraries alone", () => {
+  for (const name of [...STEP_TOOLS, ...LAB_TOOLS]) {
+    const script = wrapper(seed, name).replace('--library-path', '--list --library-path');
+    const { status, stdout } = spawnSync('sh', ['-c', script], { encoding: 'utf8' });
+    assert.equal(status, 0, name);
+    assert.deepEqual(
+      stdout.split('\n').filter(line => line.includes('=>') && !line.includes(seed)),
+      [],
+      name,
+    );
+  }
+});
+
+test("an install that isn't GNU's is replaced, until the host has GNU's", async t => {
+  const folder = testFolder(t);
+  mkdirSync(cacheFolder(), { recursive: true });
+  symlinkSync(dirname(seed), cacheFolder('seed'));
+  writeFileSync(join(folder, 'install'), '#!/bin/sh\necho "install (uutils coreutils) 0.8.0"', {
+    mode: 0o755,
+  });
+  process.env.PATH = `${folder}:${process.env.PATH}`;
+  assert.deepEqual(await borrowTools(['install', 'cp']), ['install', 'cp']);
+  spawnSync('sh', ['-c', 'echo text | install /dev/stdin made'], { cwd: folder });
+  assert.equal(readFileSync(join(folder, 'made'), 'utf8'), 'text\n');
+  rmSync(join(folder, 'install'));
+  assert.deepEqual(await borrowTools(['install', 'cp']), []);
+  assert.ok(!existsSync(join(borrowedFolder(), 'install')));
+});

@@ -31,3 +31,17 @@ for (const [target, what] of [
     );
     assert.match(issues[0]!.what, what);
   });
+
+test('a target of the right form is refused for the character that it has', () => {
+  assert.match(withTarget('rest:https://[2001:db8::5]:8000/home').issues[0]!.next, /IPv6/);
+  assert.match(withTarget('sftp:me@nas:/Büro').issues[0]!.next, /`ü`/);
+});
+
+test('backups are refused on a disk that the book erases, and on its partitions', () => {
+  const disk = '/dev/disk/by-id/usb-A-0:0';
+  const issues = (used: RegExp, target: string) =>
+    parsePlan(`${ONE.replace(used, disk)}backup: { target: 'disk:n1:${target}' }`, 'plan').issues;
+  assert.match(issues(/(?<=data: \[)[^\]]+/, disk)[0]!.what, /also a data disk of n1/);
+  assert.match(issues(/(?<=disk: )\S+/, `${disk}-part2`)[0]!.what, /also the system disk/);
+  assert.deepEqual(issues(/(?<=data: \[)[^\]]+/, `${disk}1`), []);
+});

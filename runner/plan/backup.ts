@@ -11,6 +11,13 @@ const FORMS = [
   /^disk:[a-z0-9-]+:\/dev\/disk\/by-[\w/+.:=@-]+$/,
 ];
 
+/** For a target that has the right form, but not the right characters. */
+function adviceOn(text: string): string | undefined {
+  if (/\[.*:.*\]/.test(text)) return "name the host, or its IPv4 address. An IPv6 address can't be used";
+  const odd = text.match(/[^\w./:@+=\s-]/u)?.[0];
+  return odd && `the character \`${odd}\` can't be used. Choose a name of ASCII letters, digits, and \`_.-\``;
+}
+
 const target = z
   .string()
   .refine(text => !/^(rest:.*@|sftp:(\/\/)?[^@/]*:[^@/]*@)/.test(text), {
@@ -24,7 +31,8 @@ const target = z
     error: ({ input }) =>
       say(
         `\`${String(input)}\` isn't a target for backups`,
-        'write `rest:https://HOST:PORT/NAME`, `sftp:USER@HOST:/DIRECTORY`, or `disk:MACHINE:/dev/disk/by-label/NAME`, without spaces or quotes',
+        adviceOn(String(input)) ??
+          'write `rest:https://HOST:PORT/NAME`, `sftp:USER@HOST:/DIRECTORY`, or `disk:MACHINE:/dev/disk/by-label/NAME`, without spaces or quotes',
       ),
   });
 
@@ -55,4 +63,13 @@ export const backupRule: Rule = ({ backup, machines }) => {
       next: `connect it to ${able.join(' or ')}, and write that name`,
     },
   ];
+};
+
+/** Only equal names can be compared here. */
+export const backupDiskRule: Rule = ({ backup, machines }) => {
+  const [, name, disk] = backup?.target?.match(/^disk:([^:]+):(.*?)(?:-part\d+)?$/) ?? [];
+  const machine = machines?.find(one => one?.name === name);
+  if (!disk || ![machine?.disk, ...(machine?.data ?? [])].includes(disk)) return [];
+  const what = `the disk for backups is also ${machine?.disk === disk ? 'the system disk' : 'a data disk'} of ${name}, which the book erases`;
+  return [{ path: ['backup', 'target'], what, next: 'give the backups a disk of their own' }];
 };

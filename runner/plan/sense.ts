@@ -1,6 +1,6 @@
 /** Does a plan of the right form make sense? Each rule says what is wrong, at which field, and what to do. */
 import { applicationRules } from './applications.ts';
-import { backupRule } from './backup.ts';
+import { backupDiskRule, backupRule } from './backup.ts';
 import type { Draft, Finding } from './rule.ts';
 import { addressRules } from './sense-addresses.ts';
 import { machineRules } from './sense-machines.ts';
@@ -14,5 +14,6 @@ export const senseFindings = (draft: Draft): Finding[] =>
     ...machineRules,
     ...reservationRules,
     backupRule,
+    backupDiskRule,
     ...applicationRules,
   ].flatMap(rule => rule(draft));

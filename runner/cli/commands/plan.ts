@@ -2,6 +2,7 @@
 import type { Command } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
 import { environmentFor, renderEnv } from '../../plan/environment.ts';
+import { formatIssue } from '../../plan/issue.ts';
 import {
   loadPlan,
   loadPlanIfAny,
@@ -14,6 +15,7 @@ import type { Plan } from '../../plan/plan.ts';
 import { renderState } from '../../plan/render.ts';
 import { planJsonSchema } from '../../plan/schema.ts';
 import { VARIABLES } from '../../plan/variables.ts';
+import { planWarnings } from '../../plan/warnings.ts';
 import { BOOK_FOLDER } from '../../state.ts';
 import { globals, paint } from '../context.ts';
 import { table } from '../terminal/table.ts';
@@ -105,8 +107,20 @@ function registerCheck(parent: Command): void {
     )
     .action((_flags: object, command: Command) => {
       const { paths, json } = globals(command);
-      const { plan, issues } = parsePlan(readPlanText(paths.plan), paths.plan);
-      if (json) printJson({ ok: issues.length === 0, file: paths.plan, issues });
+      const text = readPlanText(paths.plan);
+      const { plan, issues } = parsePlan(text, paths.plan);
+      const warnings = plan ? planWarnings(plan, text, paths.plan) : [];
+      if (json)
+        printJson({
+          ok: issues.length === 0,
+          file: paths.plan,
+          issues,
+          ...(warnings.length > 0 && { warnings }),
+        });
+      else if (warnings.length > 0)
+        print(
+          `${paint('yellow', '!')} ${paths.plan} is valid, but:\n${warnings.map(formatIssue).join('\n')}\n`,
+        );
       else if (plan) print(`${paint('green', '✔')} ${paths.plan}: ${summary(plan)}\n`);
       if (plan) return;
       if (!json) throw new PlanError(paths.plan, issues as PlanIssue[]);

@@ -1,0 +1,26 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { parsePlan } from './load.ts';
+import { ONE } from './testing/plans.ts';
+import { planWarnings } from './warnings.ts';
+
+const mail = (server: string) => `alerts: { server: "${server}", email: me@example.org }`;
+
+for (const [line, expected] of [
+  ['backup: { target: "sftp:me@nas:2222/srv/restic" }', /^15 .*`sftp:\/\/me@nas:2222\/\/srv\/restic`$/],
+  ['backup: { target: "sftp://me@nas:2222//srv" }', /^$/],
+  ['backup: { target: "sftp:me@nas:2nd/restic" }', /^$/],
+  [mail('smtps://mail:587'), /STARTTLS.*`smtp:\/\/mail:587`/],
+  [mail('smtp://mail:465/'), /`smtps:\/\/mail:465`/],
+  [mail('smtp://mail:587'), /^$/],
+  ['versions: { kubernetes: 1.37.2 }', /kubernetes 1\.37\.2 means the book's/],
+  ['versions: { kubernetes: 1.36.8 }', /^$/],
+] as const)
+  test(`the warnings for ${line}`, () => {
+    const text = `${ONE}${line}\n`;
+    const warnings = planWarnings(parsePlan(text, 'plan').plan!, text, 'plan');
+    assert.match(
+      warnings.map(({ place, what, next }) => `${place.line} ${what} ${next}`).join('\n'),
+      expected,
+    );
+  });

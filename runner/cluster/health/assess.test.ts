@@ -4,7 +4,9 @@ import { KfsError } from '../../../base/errors.ts';
 import { assess } from './assess.ts';
 import type { Health, PartId } from './model.ts';
 import { parsePulse } from './pulse.ts';
+import { RESERVE_STEPS } from './reserve.ts';
 import type { Seen } from './seen.ts';
+import { VOLUMES_STEP } from './summaries.ts';
 import { fresh, NOW, wellCluster } from './testing/seen.ts';
 
 const part = ({ parts }: Health, id: PartId) => parts.find(part => part.id === id)!;
@@ -132,7 +134,7 @@ test('a machine that is only planned, or still joins, is no fault', () => {
   fail(seen, 'n4', 'node');
   const health = assess(seen);
   assert.equal(health.verdict, 'well');
-  assert.deepEqual(part(health, 'machines').lines.slice(1), ['Joining: n4.', 'Not installed yet: n5.']);
+  assert.deepEqual(part(health, 'machines').lines.slice(1, 3), ['Joining: n4.', 'Not installed yet: n5.']);
 });
 
 test('without a journal, a dead machine is still missed if the cluster knows it', () => {
@@ -150,4 +152,57 @@ test('the last backups are the newest snapshot of any machine, and the backup of
     'Last snapshot of etcd: 3 hours ago.',
     'Last backup of the keys: 60 minutes ago.',
   ]);
+});
+
+test('a machine can be lost only if all that takes over is known to be there', () => {
+  const answer = (spoil: (seen: Seen) => unknown, count = 3) => {
+    const seen = wellCluster(count);
+    seen.workstation.built = new Set(Object.keys(RESERVE_STEPS));
+    spoil(seen);
+    return part(assess(seen), 'machines').lines.at(-1)!;
+  };
+  assert.equal(
+    answer(() => {}),
+    'You can lose one machine now, unless keepalived was stopped.',
+  );
+  assert.match(
+    answer(() => {}, 2),
+    /takes three/,
+  );
+  const spoiled: [(seen: Seen) => unknown, RegExp][] = [
+    [seen => seen.workstation.built.clear(), /address can’t move/],
+    [seen => silence(seen, 'n2'), /missing already/],
+    [seen => fail(seen, 'n2', 'address'), /not all tests/],
+    [seen => Object.assign(seen.machines.get('n2')!.pulse, { value: parsePulse('') }), /etcd needs every/],
+    [seen => seen.ceph.value!.copies.unshift(1), /only 1 copy/],
+    [seen => seen.ceph.value!.quorum.pop(), /every monitor/],
+    [seen => seen.ceph.value!.groups.push({ state: 'active+degraded', count: 1 }), /aren’t complete/],
+    [seen => Object.assign(seen.ceph, { at: NOW - 61_000 }), /unknown/],
+  ];
+  for (const [spoil, reason] of spoiled) assert.match(answer(spoil), reason);
+});
+
+test('an answer that is old, or that counts on a dead machine, gets no tick', () => {
+  const [old, dead] = [wellCluster(), wellCluster()];
+  old.kubernetes.at = NOW - 61_000;
+  assert.equal(part(assess(old), 'kubernetes').state, 'asking');
+  silence(dead, 'n1');
+  assert.partialDeepStrictEqual(part(assess(dead), 'kubernetes'), {
+    state: 'attention',
+    lines: ['2 of 3 nodes ready.'],
+  });
+  assert.equal(part(assess(dead), 'ceph').state, 'attention');
+});
+
+test('volumes without a backup, and three machines without Scale out, get attention', () => {
+  const seen = wellCluster();
+  seen.workstation.built.add(VOLUMES_STEP);
+  assert.match(assess(seen).warnings[0]!.text, /still depends on its first machine/);
+  const after = (name: string, ok: boolean, text: string) => {
+    seen.machines.get(name)!.status.value!.push({ name: 'backup', ok, text });
+    return part(assess(seen), 'backups').state;
+  };
+  assert.equal(after('n1', true, 'other machines take the backups'), 'attention');
+  assert.equal(after('n2', true, '9 MiB, 3 hours old'), 'ok');
+  assert.equal(after('n3', false, 'the last attempt was cut off'), 'attention');
 });

@@ -4,6 +4,8 @@ import { readBook } from '../../book/compile.ts';
 import { CHECKOUT } from '../../state.ts';
 import { cureOfTest, PAGES } from './cures.ts';
 import { SUBJECTS } from './parts.ts';
+import { RESERVE_STEPS } from './reserve.ts';
+import { VOLUMES_STEP } from './summaries.ts';
 
 const book = await readBook(CHECKOUT);
 
@@ -34,4 +36,12 @@ test('a test of kfs-status that the book installs has a cure of its own', () => 
     names.filter(name => cureOfTest(name, 'n1').next.includes('status.d')),
     [],
   );
+});
+
+test('the steps that stand for volumes and reserves are in the book', () => {
+  for (const step of [VOLUMES_STEP, ...Object.keys(RESERVE_STEPS)])
+    assert.ok(
+      book.manifest.steps.some(({ id }) => id === step),
+      step,
+    );
 });

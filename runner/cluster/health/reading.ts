@@ -15,6 +15,12 @@ export interface Reading<T> {
   askedAt?: number;
 }
 
+/** Longer than the longest rest and a slow answer, so that a busy cluster doesn't flicker. */
+const OUTDATED_MS = LONGEST_REST_MS + 20_000;
+
+export const isCurrent = ({ at = 0, problem }: Reading<unknown>, now: number): boolean =>
+  !problem && now - at <= OUTDATED_MS;
+
 export interface Question<T> {
   ask(): Promise<T>;
   /** Whether to ask now. `idleMs` is the time since the last request ended, and infinite before the first. */

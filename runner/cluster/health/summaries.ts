@@ -1,12 +1,16 @@
 /** Each part of the cluster in a few sentences. The first sentence is the one that matters most. */
 import type { MachineHealth, Part } from './model.ts';
-import type { Reading } from './reading.ts';
+import { isCurrent, type Reading } from './reading.ts';
+import { missingReserves } from './reserve.ts';
 import type { Seen } from './seen.ts';
 import { count, gibibytes, listed, longAgo } from './words.ts';
 import { newestSnapshot } from './workstation.ts';
 
 /** An answer about the whole cluster is renewed well within this time, unless something is wrong. */
 const FRESH_MS = 20_000;
+
+/** From this step on, pods can have volumes. */
+export const VOLUMES_STEP = 'storage-provisioner';
 
 interface Summary extends Pick<Part, 'state' | 'lines' | 'asOf'> {
   /** It has shown a sign of life, whatever the journal says. */
@@ -23,19 +27,26 @@ const ASKING: Summary = { exists: false, state: 'asking', lines: ['Waiting for a
 const names = (list: { name: string }[]) => listed(list.map(({ name }) => name));
 const inState = (list: MachineHealth[], ...states: MachineHealth['state'][]) =>
   list.filter(({ state }) => states.includes(state));
+/** Kubernetes and Ceph take most of a minute to notice a dead machine. */
+const isSilent = (list: MachineHealth[], name: string | undefined) =>
+  inState(list, 'silent').some(machine => machine.name === name);
 const having = (list: MachineHealth[], role: string) => list.filter(({ roles }) => roles.includes(role));
 
-export const machines: Summarize = (_seen, all) => {
+export const machines: Summarize = (seen, all) => {
   if (inState(all, 'asking').length > 0) return ASKING;
   const [up, installed] = [inState(all, 'answers'), inState(all, 'answers', 'silent')];
   const joining = all.filter(machine => machine.joining);
   const planned = inState(all, 'planned').filter(machine => !machine.joining);
   const untested = up.filter(({ status }) => !status).length === up.length && up.length > 0;
+  const missing = missingReserves(seen, all);
   return summary(installed.length + joining.length > 0, up.length === installed.length, [
     `${up.length} of ${count(installed.length, 'machine')} ${up.length === 1 ? 'answers' : 'answer'}.`,
     joining.length > 0 && `Joining: ${names(joining)}.`,
     planned.length > 0 && `Not installed yet: ${names(planned)}.`,
     untested && 'No results of kfs-status yet.',
+    missing.length > 0
+      ? `You can’t lose a machine now: ${missing.join('; ')}.`
+      : 'You can lose one machine now, unless keepalived was stopped.',
   ]);
 };
 
@@ -76,7 +87,11 @@ export const ceph: Summarize = (seen, all) =>
     const whole = clean.reduce((sum, group) => sum + group.count, 0);
     const kept =
       copies.length === 1 ? count(copies[0]!, 'copy', 'copies') : `${copies[0]} to ${copies.at(-1)} copies`;
-    return summary(true, health === 'HEALTH_OK', [
+    const unnoticed =
+      health === 'HEALTH_OK' &&
+      [...quorum, ...disks.map(disk => disk.machine)].find(name => isSilent(all, name));
+    return summary(true, health === 'HEALTH_OK' && !unnoticed, [
+      unnoticed && `Ceph still counts on ${unnoticed}, which doesn’t answer.`,
       checks.length > 0 ? `${health}: ${checks.slice(0, 3).join('; ')}.` : `${health}.`,
       `${disks.length > 0 ? `${up} of ${count(disks.length, 'disk')} up` : 'No disk yet'}, ${quorum.length} of ${count(monitors.length, 'monitor')} in quorum.`,
       copies.length > 0 && `Pools keep ${kept}. ${whole} of ${count(total, 'placement group')} are clean.`,
@@ -87,7 +102,7 @@ export const ceph: Summarize = (seen, all) =>
 
 export const kubernetes: Summarize = (seen, all) =>
   ofReading(seen, seen.kubernetes, having(all, 'control'), 'No API server answers.', ({ nodes, pods }) => {
-    const ready = nodes.filter(node => node.ready).map(({ name }) => name);
+    const ready = nodes.filter(node => node.ready && !isSilent(all, node.name)).map(({ name }) => name);
     const working = pods.filter(pod => pod.ready && ready.includes(pod.node ?? ''));
     const waiting = pods.filter(({ node }) => !node).length;
     return summary(true, ready.length === nodes.length && working.length === pods.length, [
@@ -111,6 +126,7 @@ function ofReading<T>(
   if (value === undefined) return isCutOff ? summary(false, false, [missing]) : ASKING;
   const said = say(value);
   if (isCutOff) return { ...summary(true, false, [missing, ...said.lines]), asOf: at };
+  if (said.state === 'ok' && !isCurrent({ at }, now)) return { ...said, state: 'asking', asOf: at };
   return now - at > FRESH_MS ? { ...said, asOf: at } : said;
 }
 
@@ -127,13 +143,26 @@ export const certificates: Summarize = ({ workstation: { certificates } }) => {
   ]);
 };
 
-export const backups: Summarize = ({ now, workstation: { keysBackup, snapshotAt } }, all) => {
+export const backups: Summarize = ({ now, workstation: { keysBackup, snapshotAt, built } }, all) => {
   const rows = all.flatMap(({ status }) => status?.rows.filter(({ name }) => name === 'snapshots') ?? []);
   const newest = newestSnapshot(rows.map(({ text }) => text));
-  return summary(keysBackup !== undefined, keysBackup?.complete === true && rows.every(({ ok }) => ok), [
-    newest !== undefined && `Last snapshot of etcd: ${longAgo(newest, now)}.`,
-    newest === undefined && rows.length > 0 && 'No recent snapshot of etcd.',
-    snapshotAt !== undefined && `The one on the workstation is from ${longAgo(snapshotAt, now)}.`,
-    keysBackup ? `Last backup of the keys: ${longAgo(keysBackup.at, now)}.` : 'No backup of the keys.',
-  ]);
+  const nightly = inState(all, 'answers').flatMap(
+    ({ status }) => status?.rows.filter(({ name }) => name === 'backup') ?? [],
+  );
+  // A machine without the keys passes the test, and names no age.
+  const last = nightly.find(({ ok }) => !ok) ?? nightly.find(({ text }) => /hours old$/.test(text));
+  const areVolumesSafe = last?.ok ?? !built.has(VOLUMES_STEP);
+  return summary(
+    keysBackup !== undefined,
+    areVolumesSafe && keysBackup?.complete === true && rows.every(({ ok }) => ok),
+    [
+      last
+        ? `Backup of the volumes: ${last.text}.`
+        : !areVolumesSafe && 'No backup of your volumes is known. See the chapter Backups.',
+      newest !== undefined && `Last snapshot of etcd: ${longAgo(newest, now)}.`,
+      newest === undefined && rows.length > 0 && 'No recent snapshot of etcd.',
+      snapshotAt !== undefined && `The one on the workstation is from ${longAgo(snapshotAt, now)}.`,
+      keysBackup ? `Last backup of the keys: ${longAgo(keysBackup.at, now)}.` : 'No backup of the keys.',
+    ],
+  );
 };

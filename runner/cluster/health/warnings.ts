@@ -1,14 +1,21 @@
 /** What the details show and no fault explains. A warning doesn't change the verdict. */
 import { cureOfTest, PAGES, RENEW } from './cures.ts';
 import type { Finding, MachineHealth, Part } from './model.ts';
+import { unbuiltReserves } from './reserve.ts';
 import type { Seen } from './seen.ts';
+import { VOLUMES_STEP } from './summaries.ts';
 import { count, listed, plain } from './words.ts';
 
 export function warningsOf(seen: Seen, machines: MachineHealth[], parts: Part[], faults: Finding[]) {
   const isMissing = machines.some(({ state }) => state === 'silent');
   // While a machine is missing, every part suffers, and the cure is the same.
   const ofParts = isMissing ? [] : parts.flatMap(part => warningOfPart(part, machines, faults));
-  return [...ofParts, ...machines.flatMap(warningOfNode), ...warningsOfWorkstation(seen)];
+  return [
+    ...ofParts,
+    ...machines.flatMap(warningOfNode),
+    ...warningOfScaleOut(seen, machines),
+    ...warningsOfWorkstation(seen),
+  ];
 }
 
 function warningOfPart({ id, state, lines }: Part, machines: MachineHealth[], faults: Finding[]): Finding[] {
@@ -22,6 +29,17 @@ function warningOfPart({ id, state, lines }: Part, machines: MachineHealth[], fa
   const isShared = machines.filter(({ roles }) => roles.includes('control')).length > 1;
   const next = `On ${having('control')}, run \`${isShared ? 'systemctl status keepalived' : 'ip address'}\`.`;
   return [{ text, next, cure: isShared ? PAGES.address : PAGES.base }];
+}
+
+/** Machines that join by themselves don't run that chapter. */
+function warningOfScaleOut(seen: Seen, machines: MachineHealth[]): Finding[] {
+  const control = machines.filter(
+    ({ roles, node, joining }) => roles.includes('control') && node && !joining,
+  );
+  const lacks = unbuiltReserves(seen);
+  if (control.length < 3 || lacks.length === 0 || !seen.workstation.built.has(VOLUMES_STEP)) return [];
+  const text = `The cluster still depends on its first machine: ${lacks.join('; ')}`;
+  return [{ text, next: 'Run `kfs run many-machines/scale-out`.', cure: PAGES.address }];
 }
 
 const warningOfNode = ({ name, state, joining, node }: MachineHealth): Finding[] =>

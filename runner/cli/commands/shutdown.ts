@@ -1,5 +1,8 @@
 /** `kfs shutdown`: switches all machines off, without leaving one waiting for Ceph. */
 import type { Command } from 'commander';
+import { type ErrorCode, KfsError } from '../../../base/errors.ts';
+import { unreachedMachines } from '../../cluster/unreached.ts';
+import { loadPlan } from '../../plan/load.ts';
 import { globals } from '../context.ts';
 import { type ProcedureFlags, runCommand, withProcedureOptions } from './procedure/operate.ts';
 
@@ -11,11 +14,35 @@ export function register(program: Command): void {
   withProcedureOptions(program.command('shutdown'))
     .description('shut the whole cluster down in order')
     .addHelpText('after', HELP)
-    .action((flags: ProcedureFlags, command: Command) =>
-      runCommand(globals(command), flags, {
-        name: 'shutdown',
-        what: 'the shutdown',
-        done: 'the machines are switching themselves off. Switch them on again in any order',
-      }),
+    .action(shutdown);
+}
+
+function shutdown(flags: ProcedureFlags, command: Command): Promise<void> {
+  const context = globals(command);
+  let unreached: { name: string; why: string }[] = [];
+  const failure = (code: ErrorCode, whom: string) =>
+    new KfsError(
+      code,
+      [`the shutdown didn't reach ${whom}`, ...unreached.map(({ why }) => why)].join('\n  '),
+      {
+        next: 'if such a machine still runs, press its power button briefly',
+      },
     );
+  return runCommand(context, flags, {
+    name: 'shutdown',
+    what: 'the shutdown',
+    done: 'the machines are switching themselves off. Switch them on again in any order',
+    async prepare() {
+      const plan = loadPlan(context.paths.plan);
+      unreached = await unreachedMachines(plan, context.paths);
+      if (unreached.length === plan.machines.length) throw failure('machine-unreachable', 'any machine');
+    },
+    verify() {
+      if (unreached.length > 0)
+        throw failure(
+          'step-failed',
+          `${unreached.map(({ name }) => name).join(', ')}. The others are switching themselves off`,
+        );
+    },
+  });
 }

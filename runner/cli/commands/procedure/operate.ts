@@ -93,20 +93,23 @@ export interface Procedure {
   /** Leaves the other machines alone. */
   only?: string;
   /** Runs before the steps, unless it's a dry run. */
-  prepare?(): void;
+  prepare?(): void | Promise<void>;
+  /** Runs after the steps, and throws if `done` would be untrue. */
+  verify?(): void;
 }
 
 export async function runCommand(
   context: Globals,
   flags: ProcedureFlags & { destroy?: string[] },
-  { name, what, done, about, only, prepare }: Procedure,
+  { name, what, done, about, only, prepare, verify }: Procedure,
 ): Promise<void> {
   await operate(context, flags, async operator => {
     const progress = new ProcedureProgress(context.paths, name).begin(about);
     if (flags.dryRun) return printCells(context, cellsLeft(operator, progress, only));
-    prepare?.();
+    await prepare?.();
     assertFinished(await runProcedure(operator, progress, only), what);
     progress.finish();
+    verify?.();
     printLine(context, { procedure: name, done: true }, done);
   });
 }

@@ -1,5 +1,5 @@
 /** A kubeconfig for programs that know nothing of the book. */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { stringify } from 'yaml';
 import { KfsError } from '../../base/errors.ts';
@@ -38,6 +38,9 @@ export function renderKubeconfig(paths: StatePaths, { name, api }: Plan, server:
 
 /** Never replaces a file. One that has this text already is no mistake. */
 export function createKubeconfig(file: string, text: string): void {
+  // Reading a pipe or a terminal would never end.
+  if (existsSync(file) && !statSync(file).isFile())
+    throw new KfsError('refused', `${file} isn't a regular file`, { next: 'name a new file, or none' });
   try {
     if (existsSync(file) && readFileSync(file, 'utf8') === text) return;
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
@@ -46,7 +49,7 @@ export function createKubeconfig(file: string, text: string): void {
     const { code } = cause as NodeJS.ErrnoException;
     if (existsSync(file))
       throw new KfsError('refused', `${file} exists, and has other contents`, {
-        next: 'delete it, or name another file. KUBECONFIG can list several, with colons between them',
+        next: 'name another file, because this one may have your only login to other clusters. KUBECONFIG can list several, with colons between them',
       });
     throw new KfsError('refused', `${file} can't be written (${code})`, { next: 'name another file', cause });
   }

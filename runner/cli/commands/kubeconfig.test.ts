@@ -45,11 +45,11 @@ test('a shell that evaluates the output finds a private file that names the keys
 test('it overwrites nothing', () => {
   const file = join(state, 'mine');
   writeFileSync(file, 'mine');
-  for (const taken of [file, state]) {
+  for (const taken of [file, state, '/dev/stdout']) {
     const { status, stdout, stderr } = kubeconfig(taken);
     assert.notEqual(status, 0);
     assert.equal(stdout, '');
-    assert.match(stderr, /exists, and has other contents/);
+    assert.match(stderr, taken === file ? /other contents\n.*name another file/ : /isn't a regular file/);
   }
   assert.equal(readFileSync(file, 'utf8'), 'mine');
 });

@@ -91,6 +91,10 @@ kfs-restic init >&2
 
 const inCluster = (script: string) => onMachine(`${CLUSTER}\n${script}`, ENV);
 
+const WORKSTATION = `mkdir -p state/bin; echo "$PLAN" > state/cluster.yaml; ln -s /usr/bin/env state/bin/backup-machine
+kfs() { "$NODE" "$CHECKOUT/runner/cli/main.ts" --state state "$@"; }
+refused() { kfs --json "$@" | jq -r '.error.message | gsub("[0-9a-f]{8}"; "ID")'; }`;
+
 const WELL = 'ok 0 MiB, 0 hours old';
 
 test('a backup is taken once a day, by one machine, and has everything but the unsealed keys', async () => {
@@ -162,9 +166,7 @@ renote '{ time: now, bytes: 4194304, before: 9437184 }'; status`);
 
 test('kfs lists the claims of a backup, restores files, and overwrites nothing', async () => {
   const seen = await inCluster(`now; echo tuesday > /var/lib/shared/volumes/a/day; now
-mkdir -p state/bin; echo "$PLAN" > state/cluster.yaml; ln -s /usr/bin/env state/bin/backup-machine
-kfs() { "$NODE" "$CHECKOUT/runner/cli/main.ts" --state state "$@"; }
-refused() { kfs --json "$@" | jq -r '.error.message | gsub("[0-9a-f]{8}"; "ID")'; }
+${WORKSTATION}
 kfs backup claims | tail -n +2
 kfs restore file home/files day --dry-run >&2; test ! -e day
 kfs restore file home/files day >&2; cat day
@@ -201,5 +203,21 @@ kfs-restore-volume latest /shared/volumes/b "$PWD/new" Filesystem 2>&1 || echo r
     'monday',
     'the backup latest lacks /shared/volumes/b. Try an older one',
     'refused',
+  ]);
+});
+
+test("a volume without a snapshot isn't shown as saved, and a link is named as one", async () => {
+  const seen = await inCluster(`ln -s day /var/lib/shared/volumes/a/link
+sed -i '1a test "$2" != create || exit 1' "$(command -v rbd)"; now
+${WORKSTATION}
+kfs backup claims | grep home/raw
+kfs backup list 2>&1 | grep -o 'incomplete: [^.]*'
+refused restore claim home/raw --dry-run
+refused restore file home/files link`);
+  assert.deepEqual(seen, [
+    'home/raw    block   8Mi   NO',
+    'incomplete: it lacks home/raw',
+    "the backup ID lacks home/raw, because its volume couldn't be read then",
+    'link is in the backup as a symbolic link',
   ]);
 });

@@ -94,3 +94,15 @@ EOF`);
     );
   });
 }
+
+test("a rehearsal tests the paper's passphrase, and passes over a restic that is too old", async () => {
+  await shell(`cp -a old paper; install -D backups paper/pki/restic/passphrase
+echo 'backup: { target: "sftp:me@nas:/mnt/restic" }' >> paper/cluster.yaml
+echo 'echo restic 0.14.0' | install -D /dev/stdin older/restic`);
+  const rehearse = (file: string) =>
+    shell(
+      `PATH="$PWD/older:$PATH" "$KFS" --state paper restore rehearsal --dry-run --backup-passphrase-file=${file}`,
+    );
+  await assert.rejects(rehearse('wrong'), /the passphrase is wrong/);
+  assert.match((await rehearse('backups')).stdout, /would rehearse/);
+});

@@ -1,11 +1,11 @@
 /** `kfs backup`: lists, starts, and checks the cluster's backups. */
 import type { Command } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
-import { chooseBackup, listBackups, volumesIn } from '../../cluster/backup/catalog.ts';
+import { chooseBackup, contentsOf, listBackups } from '../../cluster/backup/catalog.ts';
 import { type Command as Program, restic } from '../../cluster/backup/programs.ts';
 import { printResult } from '../terminal/result.ts';
 import { table } from '../terminal/table.ts';
-import { DRY_RUN, FROM, nameOf, openSession, timeOf } from './backup/session.ts';
+import { DRY_RUN, FROM, nameOf, openSession, timeOf, warnIfIncomplete } from './backup/session.ts';
 
 const HELP = `
 These commands use the programs that the chapter Backups installs. For the
@@ -57,14 +57,20 @@ async function list(command: Command): Promise<void> {
       ? table([['ID', 'TIME', 'SIZE', 'NEW'], ...rows]).trimEnd()
       : 'there is no backup yet. Take one: kfs backup now';
   printResult(context, backups, text);
+  if (backups.length > 0) await warnIfIncomplete(programs, backups.at(-1)!);
 }
 
 async function claims(command: Command, from: string | undefined): Promise<void> {
   const { context, programs } = openSession(command);
   const backup = await chooseBackup(programs, from);
-  const volumes = await volumesIn(programs, backup);
+  const volumes = await contentsOf(programs, backup);
   const rows = volumes
-    .map(one => [one.claim ?? `none (${one.volume})`, one.class || 'none', one.size, one.path ? 'yes' : 'NO'])
+    .map(one => [
+      one.claim ?? `none (${one.volume})`,
+      one.class || 'none',
+      one.size,
+      one.saved ? 'yes' : 'NO',
+    ])
     .sort();
   const text = `${nameOf(backup)}\n${table([['CLAIM', 'CLASS', 'SIZE', 'SAVED'], ...rows]).trimEnd()}`;
   printResult(context, { backup, volumes }, text);

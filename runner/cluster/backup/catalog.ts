@@ -1,4 +1,6 @@
 /** What the repository holds: backups, and the claims in each. */
+
+import { posix } from 'node:path';
 import { z } from 'zod';
 import { KfsError } from '../../../base/errors.ts';
 import { namesNear } from '../../near.ts';
@@ -66,11 +68,46 @@ export async function volumesIn(repository: Repository, { id }: Backup): Promise
   return z.array(volumeSchema).parse(JSON.parse(await repository.ask('dump', id, '/claims.json')));
 }
 
+/** The list of claims is written before the volumes are read, so only the backup's own files say what was saved. */
+export async function contentsOf(
+  repository: Repository,
+  backup: Backup,
+): Promise<(SavedVolume & { saved: boolean })[]> {
+  const volumes = await volumesIn(repository, backup);
+  const parents = new Set(volumes.flatMap(({ path }) => (path ? [posix.dirname(path)] : [])));
+  const paths = parents.size > 0 ? (await repository.ask('ls', backup.id, ...parents)).split('\n') : [];
+  return volumes.map(volume => ({
+    ...volume,
+    saved: volume.path !== null && paths.includes(posix.resolve(volume.path)),
+  }));
+}
+
+/** A sentence, if the backup lacks volumes that it should have, or if that can't be told. */
+export async function warningAbout(repository: Repository, backup: Backup): Promise<string | undefined> {
+  try {
+    const lacking = (await contentsOf(repository, backup)).filter(({ path, saved }) => path && !saved);
+    if (lacking.length === 0) return undefined;
+    const names = lacking.map(({ claim, volume }) => claim ?? volume).join(', ');
+    return `The backup ${backup.id} is incomplete: it lacks ${names}. To restore an older one, use --from.`;
+  } catch (error) {
+    if (!(error instanceof KfsError) || error.code !== 'step-failed') throw error;
+    return `The backup ${backup.id} may be incomplete: ${error.message}`;
+  }
+}
+
 export type SavedClaim = SavedVolume & { claim: string; path: string };
 
 export async function findClaim(repository: Repository, backup: Backup, claim: string): Promise<SavedClaim> {
-  const volumes = await volumesIn(repository, backup);
+  const volumes = await contentsOf(repository, backup);
   const found = volumes.find(volume => volume.claim === claim);
+  if (found?.path && !found.saved)
+    throw new KfsError(
+      'step-failed',
+      `the backup ${backup.id} lacks ${claim}, because its volume couldn't be read then`,
+      {
+        next: 'take an older id from `kfs backup list`, and name it with --from',
+      },
+    );
   if (found?.path) return { ...found, claim, path: found.path };
   if (found)
     throw new KfsError(

@@ -90,6 +90,7 @@ export class BackupPrograms {
       env: this.#env,
       stdin: 'ignore',
       reject: false,
+      killDescendants: true,
       ...(signal && { cancelSignal: signal }),
     } as const;
   }

@@ -27,7 +27,15 @@ export async function planFileRestore(
   const lines = (await repository.ask('ls', '--json', backup.id, path)).split('\n').filter(Boolean);
   const nodes: { path?: string; type?: string }[] = lines.map(line => JSON.parse(line));
   const type = nodes.find(node => node.path === path)?.type;
-  if (type !== 'file' && type !== 'dir')
+  if (type !== undefined && type !== 'file' && type !== 'dir')
+    throw new KfsError(
+      'usage',
+      `${inside} is in the backup as a ${type === 'symlink' ? 'symbolic link' : 'special file'}`,
+      {
+        next: `restore its directory, ${posix.dirname(inside)}, whose archive shows where each link leads`,
+      },
+    );
+  if (type === undefined)
     throw new KfsError(
       'usage',
       `${saved.claim} has no file or directory ${inside} in the backup ${backup.id}`,

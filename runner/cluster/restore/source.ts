@@ -28,6 +28,14 @@ const BY_STATUS: Record<number, [what: string, next: string]> = {
   ],
 };
 
+/** Before 0.17, restic prints no sizes of snapshots, and has one status for all failures. */
+async function hostRestic(): Promise<string | undefined> {
+  const program = findProgram('restic');
+  const told = program && (await execa(program, ['version'], { reject: false })).stdout;
+  const [, major, minor] = told?.match(/^restic (\d+)\.(\d+)/) ?? [];
+  return Number(major) > 0 || Number(minor) >= 17 ? program : undefined;
+}
+
 export class BackupSource {
   readonly #restic: string;
   readonly #access: Access;
@@ -37,7 +45,7 @@ export class BackupSource {
     if (access.passphrase === '')
       throw new KfsError('usage', "the backups' passphrase is empty", { next: 'copy it from your paper' });
     return new BackupSource(
-      findProgram('restic') ?? (await builtFile('restic', 'restic', report)),
+      (await hostRestic()) ?? (await builtFile('restic', 'restic', report)),
       access,
       signal,
     );

@@ -1,6 +1,6 @@
 /** What `kfs backup` and `kfs restore` share. */
 import type { Command } from 'commander';
-import type { Backup } from '../../../cluster/backup/catalog.ts';
+import { type Backup, type Repository, warningAbout } from '../../../cluster/backup/catalog.ts';
 import { BackupPrograms } from '../../../cluster/backup/programs.ts';
 import { type Globals, globals } from '../../context.ts';
 import { interruptSignal } from '../../terminal/interruptible.ts';
@@ -19,3 +19,8 @@ export function openSession(command: Command): { context: Globals; programs: Bac
 export const timeOf = ({ time }: Backup): string => `${time.slice(0, 16).replace('T', ' ')} UTC`;
 
 export const nameOf = (backup: Backup): string => `the backup ${backup.id} of ${timeOf(backup)}`;
+
+export async function warnIfIncomplete(repository: Repository, backup: Backup): Promise<void> {
+  const warning = await warningAbout(repository, backup);
+  if (warning) process.stderr.write(`${warning}\n`);
+}

@@ -17,7 +17,7 @@ import { ofLab } from '../../../plan/plan.ts';
 import { globals, teller } from '../../context.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
 import { printResult } from '../../terminal/result.ts';
-import { DRY_RUN, FROM, nameOf } from '../backup/session.ts';
+import { DRY_RUN, FROM, nameOf, warnIfIncomplete } from '../backup/session.ts';
 import { reporter } from '../lab/print.ts';
 import {
   assertFinished,
@@ -28,7 +28,7 @@ import {
 } from '../procedure/operate.ts';
 import { readyLab } from '../run/lab-ready.ts';
 import { printOutcomes } from './outcomes.ts';
-import { askFor, KEYS_PASSPHRASE, type PassphraseFlags } from './passphrases.ts';
+import { askFor, BACKUPS_PASSPHRASE, KEYS_PASSPHRASE, type PassphraseFlags } from './passphrases.ts';
 
 const WORKSTATION_HELP = `
 The repository is the plan's target, or a directory on this computer. For a REST
@@ -48,7 +48,7 @@ export function registerEverything(restore: Command): void {
     .description('fill a new state directory with the keys, the plan, and the software of a backup')
     .argument('<repository>', 'where the backups are')
     .option(...FROM)
-    .option('--backup-passphrase-file <file>', 'file with the passphrase of the backups (default: ask)')
+    .option(...BACKUPS_PASSPHRASE)
     .option(...KEYS_PASSPHRASE)
     .option(...DRY_RUN)
     .addHelpText('after', WORKSTATION_HELP)
@@ -73,6 +73,7 @@ async function workstation(
   await interruptible(async signal => {
     const source = await BackupSource.open({ repository, passphrase }, reporter(context.json), signal);
     const backup = await chooseBackup(source, flags.from);
+    await warnIfIncomplete(source, backup);
     if (dryRun) return printResult(context, { dryRun, backup }, `would use ${nameOf(backup)}`);
     const ask = () => askFor('keys', flags.passphraseFile);
     const software = await fillWorkstation(context.paths, { source, backup, ask, tell: teller(context) });

@@ -12,6 +12,11 @@ export const KEYS_PASSPHRASE = [
   'file with the passphrase of your keys (default: ask)',
 ] as const;
 
+export const BACKUPS_PASSPHRASE = [
+  '--backup-passphrase-file <file>',
+  'file with the passphrase of the backups (default: ask)',
+] as const;
+
 const OPTIONS = { keys: '--passphrase-file', backups: '--backup-passphrase-file' };
 
 export async function askFor(which: keyof typeof OPTIONS, file: string | undefined): Promise<string> {

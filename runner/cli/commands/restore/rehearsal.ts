@@ -10,12 +10,12 @@ import { loadPlan } from '../../../plan/load.ts';
 import { globals, teller } from '../../context.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
 import { printResult } from '../../terminal/result.ts';
-import { FROM, nameOf } from '../backup/session.ts';
+import { FROM, nameOf, warnIfIncomplete } from '../backup/session.ts';
 import { reporter } from '../lab/print.ts';
 import { whole } from '../lab/quirks.ts';
 import { assertFinished, operate, type ProcedureFlags, withProcedureOptions } from '../procedure/operate.ts';
 import { printOutcomes } from './outcomes.ts';
-import { askFor, KEYS_PASSPHRASE, type PassphraseFlags } from './passphrases.ts';
+import { askFor, BACKUPS_PASSPHRASE, KEYS_PASSPHRASE, type PassphraseFlags } from './passphrases.ts';
 
 const HELP = `
 The lab can't reach your cluster, and the command only reads the backups. It
@@ -33,6 +33,7 @@ export function registerRehearsal(restore: Command): void {
   withProcedureOptions(restore.command('rehearsal'))
     .description('restore everything into a closed lab, and report what came back')
     .option(...FROM)
+    .option(...BACKUPS_PASSPHRASE)
     .option(...KEYS_PASSPHRASE)
     .option('--all-machines', 'as many machines as the plan has (default: one)')
     .option('--memory <MiB>', 'memory of each machine', whole(2560, 65536), 4096)
@@ -45,9 +46,15 @@ async function rehearse(flags: Flags, command: Command): Promise<void> {
   const real = globals(command);
   const [tell, report] = [teller(real), reporter(real.json)];
   const access = accessOf(loadPlan(real.paths.plan), real.paths);
+  // A script that names only the other file must not meet a question.
+  const mayAsk = process.stdin.isTTY && flags.passphraseFile === undefined && !flags.dryRun;
+  if (mayAsk || flags.backupPassphraseFile !== undefined)
+    access.passphrase = (await askFor('backups', flags.backupPassphraseFile)).trim();
+  else tell("the backups' passphrase comes from the state directory, so its copy on your paper isn't tested");
   const { backup, prepared } = await interruptible(async signal => {
     const source = await BackupSource.open(access, report, signal);
     const backup = await chooseBackup(source, flags.from);
+    await warnIfIncomplete(source, backup);
     if (flags.dryRun) return { backup };
     tell(`rehearsing ${nameOf(backup)} in ${real.paths.rehearsal}`);
     const ask = () => askFor('keys', flags.passphraseFile);

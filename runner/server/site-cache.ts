@@ -40,6 +40,10 @@ const MAKERS = [
   'runner/plan/variables.ts',
   'runner/progress.ts',
   'runner/protocol',
+  // The pages show files of these.
+  'runner/install',
+  'runner/pki',
+  'software',
 ];
 const KEEP = 3;
 /** Written last: a build without it was cut short. */

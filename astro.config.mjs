@@ -12,7 +12,7 @@ import { commandsFor } from './components/site/commands.ts';
 import { glossaryOf } from './components/site/glossary.ts';
 import { inlineCode } from './components/site/inline-code.ts';
 import { loopbackPorts } from './components/site/loopback.ts';
-import { movedAnchors, readReleased } from './components/site/moved.ts';
+import { movedAnchors, readReleased, stepAddresses } from './components/site/moved.ts';
 import { notFoundPage } from './components/site/not-found.ts';
 import { openedPorts } from './components/site/opened-ports.ts';
 import { shownOutline } from './components/site/outline.ts';
@@ -34,7 +34,7 @@ const outline = shownOutline(site.book, read);
 const glossary = glossaryOf(site);
 const shown = {
   outline,
-  moved: movedAnchors(read, readReleased(site.book)),
+  moved: { ...movedAnchors(read, readReleased(site.book)), '*': stepAddresses(read.manifest) },
   glossary,
   files: writtenFiles(read.manifest),
   ports: openedPorts(read.manifest),

@@ -1,7 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Cell } from './events.ts';
-import { type CountedStep, progressOf, progressWords, standingOf, standingWords } from './progress.ts';
+import {
+  type CountedStep,
+  noSubjectWords,
+  progressOf,
+  progressWords,
+  standingOf,
+  standingWords,
+} from './progress.ts';
 
 const step = (id: string, more: Partial<CountedStep> = {}): CountedStep => ({
   id,
@@ -116,4 +123,16 @@ test('steps for machines take time before there is a plan, and those for several
     next: null,
     chapters: [{ words: 'needs several machines', leftMs: 0 }],
   });
+});
+
+test('a step without a subject names what the plan lacks', () => {
+  assert.equal(
+    noSubjectWords({ on: 'workstation', when: ['backup'] }),
+    'This step needs backup.target in the plan.',
+  );
+  assert.equal(
+    noSubjectWords({ on: 'workstation', for: 'new etcd' }),
+    'This step needs a further machine with the role etcd.',
+  );
+  assert.equal(noSubjectWords({ on: 'storage' }), 'The plan has no machine with the role storage.');
 });

@@ -101,6 +101,17 @@ export function absenceWords(steps: CountedStep[], hasPlan: boolean): string {
   return meaning ? `needs ${meaning.needs}` : 'nothing to run';
 }
 
+/** Why a plan has no subject for this step. */
+export function noSubjectWords({ when, on, for: each }: Pick<Step, 'when' | 'on' | 'for'>): string {
+  const place = each ?? on;
+  const needs = (when ?? []).map(condition => MEANINGS[condition].needs);
+  if (place.startsWith('new'))
+    needs.push(`a further machine${place.replace(/^new/, '').replace(' ', ' with the role ')}`);
+  return needs.length > 0
+    ? `This step needs ${needs.join(' and ')}.`
+    : `The plan has no machine with the role ${place}.`;
+}
+
 export interface ChapterStanding {
   slug: string;
   number: string;

@@ -4,6 +4,7 @@
  */
 
 import { isComplete } from '../../runner/events.ts';
+import { noSubjectWords } from '../../runner/progress.ts';
 import type { Cell } from '../../runner/protocol/messages.ts';
 import { announce } from './announce.ts';
 import { askNames } from './ask-name.ts';
@@ -162,7 +163,7 @@ export class KfsStep extends HTMLElement {
       unknown: 'The book has changed and no longer has this step. Reload the page.',
       other: 'This step has changed in the book. Reload the page to see and run the new text.',
       plan: 'This step runs on the machines in your plan. Describe them on the Plan page first.',
-      nobody: `The plan has no machine for ${this.dataset.for ?? this.dataset.on}.`,
+      nobody: known ? noSubjectWords(known) : '',
     };
     const reason = !store.book
       ? undefined

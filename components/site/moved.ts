@@ -60,3 +60,12 @@ export function movedAnchors(
   }
   return moved;
 }
+
+/** Where each step is today, or the one that has replaced it. An id is unique in the book, so this holds for every page. */
+export function stepAddresses({ steps, retired = {} }: Book['manifest']): Record<string, string> {
+  const today = Object.fromEntries(steps.map(({ id, page }) => [id, `${page}/#step-${id}`]));
+  const former = Object.entries(retired).flatMap(([id, successor]) =>
+    today[successor] ? [[id, today[successor]]] : [],
+  );
+  return { ...Object.fromEntries(former), ...today };
+}

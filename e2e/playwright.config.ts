@@ -1,4 +1,5 @@
 import { defineConfig } from '@playwright/test';
+import { chromiumPath } from '../runner/publish/pdf/chromium-path.ts';
 
 /** Real Chromium, from the system: nothing is downloaded. */
 export default defineConfig({
@@ -19,7 +20,7 @@ export default defineConfig({
     screenshot: 'only-on-failure',
     trace: 'retain-on-failure',
     launchOptions: {
-      executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+      executablePath: chromiumPath(),
       args: process.getuid?.() === 0 ? ['--no-sandbox'] : [],
     },
   },

@@ -10,11 +10,12 @@ import { gzipSync } from 'node:zlib';
 import AxeBuilder from '@axe-core/playwright';
 import { type Browser, chromium, type Page } from '@playwright/test';
 import { compileBook } from '../../runner/book/compile.ts';
+import { chromiumPath } from '../../runner/publish/pdf/chromium-path.ts';
 import { publishSite } from '../../runner/publish/publish-site.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 
 const BASE = '/book/';
-const CHROMIUM = process.env.CHROMIUM ?? '/usr/bin/chromium';
+const CHROMIUM = chromiumPath();
 const noBrowser = existsSync(CHROMIUM) ? false : `there is no Chromium at ${CHROMIUM}`;
 
 const folder = mkdtempSync(join(tmpdir(), 'kfs-static-'));

@@ -1,9 +1,10 @@
 /** Debian packages that the tests use, with the reason that is printed before they are installed. */
 import type { HostPackage } from '../../base/host-packages.ts';
+import { chromiumPath } from '../../runner/publish/pdf/chromium-path.ts';
 
 const named = (name: string, probe: string, why: string): HostPackage => ({ package: name, probe, why });
 
-export const CHROMIUM = named('chromium', process.env.CHROMIUM ?? 'chromium', 'a real browser for the pages');
+export const CHROMIUM = named('chromium', chromiumPath(), 'a real browser for the pages');
 export const CERTUTIL = named('libnss3-tools', 'certutil', 'gives Chromium a CA to trust');
 export const POPPLER = named('poppler-utils', 'pdfinfo', 'reads the printed book');
 export const SHELLCHECK = named('shellcheck', 'shellcheck', "kfs lint looks at every step's shell with it");

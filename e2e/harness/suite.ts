@@ -82,7 +82,7 @@ export async function runCommand(
   const PATH = `${dirname(process.execPath)}:${join(CHECKOUT, 'node_modules', '.bin')}:${process.env.PATH ?? ''}:/usr/sbin`;
   const result = await execa(command, args, {
     cwd: CHECKOUT,
-    env: { PATH, ...environment },
+    env: { PATH, ASTRO_TELEMETRY_DISABLED: '1', ...environment },
     stdio: ['ignore', 'inherit', 'inherit'],
     cancelSignal: signal,
     forceKillAfterDelay: 60_000,

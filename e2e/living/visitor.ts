@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { chromium, type Page } from 'playwright-core';
 import { openDoor } from '../../runner/lab/applications.ts';
-import { chromiumPath } from '../../runner/publish/pdf/chromium.ts';
+import { chromiumPath } from '../../runner/publish/pdf/chromium-path.ts';
 import type { StatePaths } from '../../runner/state.ts';
 
 /** Each visit has a new profile. Without `trusts`, it lacks the anchor. */

@@ -7,9 +7,10 @@ import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { type Browser, chromium, type Page } from '@playwright/test';
 import type { TestSshd } from '../../../runner/machine/testing/sshd.ts';
+import { chromiumPath } from '../../../runner/publish/pdf/chromium-path.ts';
 
 const KFS = resolve(import.meta.dirname, '..', '..', '..', 'runner', 'cli', 'main.ts');
-const CHROMIUM = process.env.CHROMIUM ?? '/usr/bin/chromium';
+const CHROMIUM = chromiumPath();
 /** After a run: what it tidies up in the background is done. In milliseconds. */
 const REST = 300;
 const CHAPTER = `---

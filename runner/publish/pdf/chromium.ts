@@ -1,19 +1,17 @@
 /** The browser that prints the book: the system's Chromium, driven by Playwright, which downloads none of its own. */
 import { type Browser, chromium } from 'playwright-core';
 import { KfsError } from '../../../base/errors.ts';
-import { ensurePackages, findProgram } from '../../../base/host-packages.ts';
+import { ensurePackages } from '../../../base/host-packages.ts';
+import { chromiumPath } from './chromium-path.ts';
 
-const PROGRAM = 'chromium';
 export const PRINTER_PACKAGES = [
-  { package: 'chromium', why: 'it lays out and prints the pages', probe: process.env.CHROMIUM ?? PROGRAM },
+  { package: 'chromium', why: 'it lays out and prints the pages', probe: chromiumPath() },
   { package: 'poppler-utils', why: 'it tells on which page a chapter begins', probe: 'pdfinfo' },
 ];
 
 /** Installs what printing needs, or names it; before anything that takes long. */
 export const ensurePrinter = (say?: (text: string) => void): Promise<void> =>
   ensurePackages(PRINTER_PACKAGES, say);
-
-export const chromiumPath = (): string => process.env.CHROMIUM ?? findProgram(PROGRAM) ?? PROGRAM;
 
 /** It closes when the signal comes, and whatever it was doing fails. */
 export async function openChromium(signal: AbortSignal): Promise<Browser> {

@@ -2,7 +2,7 @@
 import { ensurePackages } from '../base/host-packages.ts';
 import type { Report } from '../software/builder/cache.ts';
 import { hostPackages } from '../software/builder/host.ts';
-import { borrowTools } from '../software/builder/tools.ts';
+import { borrowTools, lackingTools } from '../software/builder/tools.ts';
 
 /** For the network, its router and its way out, for ssh's way in, and for the boot loader's entries. */
 export const LAB_TOOLS = [
@@ -17,7 +17,13 @@ export const LAB_TOOLS = [
   'mtype',
 ];
 
+/** Without these, the lab works, but its machines don't reach other networks. */
+const WAY_OUT = ['nft', 'slirp4netns'];
+
 export async function ensurePrograms(report: Report, signal?: AbortSignal): Promise<void> {
   await ensurePackages(hostPackages(), text => report({ phase: 'packages', done: 0, total: 1, text }));
-  await borrowTools(LAB_TOOLS, report, signal);
+  await borrowTools(LAB_TOOLS, report, signal).catch(async (error: Error) => {
+    if (signal?.aborted || (await lackingTools(LAB_TOOLS)).some(name => !WAY_OUT.includes(name))) throw error;
+    report({ phase: 'packages', done: 0, total: 1, text: `continuing without a way out: ${error.message}` });
+  });
 }

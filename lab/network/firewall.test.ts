@@ -120,7 +120,7 @@ if (process.argv[2] !== 'isolated') {
     const status = () => lab.status() as Promise<LabStatus>;
     const { uplink } = await status();
     // This test has its own process namespace, so it sees no other lab's uplink.
-    const { stdout } = await execa('pidof', ['-s', uplink]);
+    const { stdout } = await execa('pgrep', ['--newest', '--full', `(/|--argv0 )${uplink} `]);
     process.kill(Number(stdout), 'SIGKILL');
     await until('the uplink has ended', async () => (await status()).uplink === 'none');
     assert.match((await status()).noWayOut!, /has ended \(its log is .*uplink.log\)$/);

@@ -18,7 +18,7 @@ import { ensureSeed } from './seed.ts';
  */
 const GNU = [
   `install base64 basename cat chmod comm cp cut date dd df dirname du env head join ln ls mkdir mkfifo mktemp mv numfmt od
-   paste readlink realpath rm seq sha256sum shred sleep sort stat stty sync tail tee timeout touch tr truncate uniq wc`,
+   paste readlink realpath rm seq sha256sum shred sort stat stty sync tail tee timeout touch tr truncate uniq wc`,
   'find xargs',
   'diff cmp',
   'grep',

@@ -123,7 +123,7 @@ test('without the API, its last answer says its age, and without the runner the 
   runner,
 }) => {
   await page.goto(runner.at('/cluster/'));
-  await expect(part(page, 'kubernetes')).toContainText('3 of 3 nodes ready');
+  await expect(part(page, 'kubernetes')).toContainText('2 of 3 nodes ready');
   stopApi?.();
   await expect(part(page, 'kubernetes')).toContainText(
     /No API server answers.*The last answer came \d+\ss ago/,

@@ -27,7 +27,8 @@ export const tables = defineHastPlugin({
       for (const row of find(table, 'tr')) {
         for (const [column, cell] of find(row, 'td').entries()) {
           const label = heads[column];
-          if (column > 0 && label) ctx.setProperty(cell as never, 'data-label', label);
+          if (column > 0 && label && cell.children.length > 0)
+            ctx.setProperty(cell as never, 'data-label', label);
         }
       }
     },

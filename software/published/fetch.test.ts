@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict';
 import { hash, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fetchComponent } from '../build.ts';
 import { cacheFolder } from '../builder/cache.ts';
 import { loadComponents } from '../component.ts';
+import { downloadText } from '../download.ts';
+import { listen } from '../listen.ts';
 import { hasImage, imageFolder } from '../os-image/build.ts';
 import { mirrorPath, readPins } from '../pinned.ts';
 import { changedFiles } from '../sums.ts';
@@ -134,4 +137,12 @@ test("the reader's address goes before the book's", t => {
   ]);
   for (const wrong of ['nas:8000', '/srv/book', 'https://me:secret@nas/', 'https://nas/?a'])
     assert.throws(() => named(wrong), { message: "KFS_RELEASES isn't the address of a directory" });
+});
+
+test('a proxy is asked for the file itself, and not for a tunnel', async t => {
+  const server = createServer((request, response) => response.end(request.url));
+  const { port, close } = await listen(server, '127.0.0.1', 0);
+  t.after(close);
+  const url = 'http://mirror.invalid/InRelease';
+  assert.equal(await downloadText(url, { proxy: `http://127.0.0.1:${port}` }), url);
 });

@@ -137,3 +137,24 @@ for statuses in '0 2 4' '0 8 20'; do STATUSES=$statuses sh -eu /run/etc/kfs/stat
     'BAD',
   ]);
 });
+
+test('no text is refused for its length or its bytes', async () => {
+  const seen = await inCluster(String.raw`LANG=C.UTF-8 kfs-send long "x$(printf 'ё%.0s' {1..3000})"
+kfs-send broken "$(printf '\xff%.0s' {1..2000}) end"
+messages | jq -rs '.[-2:][].message[-3:]'`);
+  assert.deepEqual(seen, ['ёё?', 'end']);
+});
+
+test('a redirect or a login page is a failure, and a token alone is a login', async () => {
+  const seen = await inCluster(`"$NODE" -e 'http.createServer(({ url, headers }, response) => {
+  fs.writeFileSync("login", atob(headers.authorization.slice(6)));
+  response.writeHead(Number(url.slice(1)), { location: "/" }).end(url === "/200" ? "<html>" : "");
+}).listen(8080, "127.0.0.1")' & await 8080
+mkdir -p /run/etc/kfs/alerts; echo tk_a > /run/etc/kfs/alerts/login
+for status in 301 200; do
+  echo "SERVER=http://127.0.0.1:8080/$status" >> /run/etc/kfs/alerts.env
+  kfs-send title text || echo failed
+done
+cat login`);
+  assert.deepEqual(seen, ['failed', 'failed', ':tk_a']);
+});

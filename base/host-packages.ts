@@ -35,8 +35,11 @@ export function findProgram(name: string, except?: string): string | undefined {
   });
 }
 
+/** A borrowed tool doesn't count: a package has further files, and sudo doesn't find the tool. */
 export const missingPackages = (wanted: HostPackage[]): HostPackage[] =>
-  wanted.filter(({ probe }) => !(probe.startsWith('/') ? existsSync(probe) : findProgram(probe)));
+  wanted.filter(
+    ({ probe }) => !(probe.startsWith('/') ? existsSync(probe) : findProgram(probe, borrowedFolder())),
+  );
 
 /** Debian offers the others' package managers, too, so its own goes first there. */
 function packageManager(): PackageManager | undefined {

@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { borrowedFolder } from '../base/borrowed.ts';
+import { findProgram, missingPackages } from '../base/host-packages.ts';
 import { cacheFolder } from '../software/builder/cache.ts';
 import { ensureSeed } from '../software/builder/seed.ts';
 import { borrowTools, STEP_TOOLS, wrapper } from '../software/builder/tools.ts';
@@ -39,4 +40,12 @@ test("an install that isn't GNU's is replaced, until the host has GNU's", async 
   rmSync(join(folder, 'install'));
   assert.deepEqual(await borrowTools(['install', 'cp']), []);
   assert.ok(!existsSync(join(borrowedFolder(), 'install')));
+});
+
+test("a borrowed tool is found, but isn't taken for its package", t => {
+  testFolder(t);
+  mkdirSync(borrowedFolder(), { recursive: true });
+  writeFileSync(join(borrowedFolder(), 'kfs-lent'), '', { mode: 0o755 });
+  assert.ok(findProgram('kfs-lent'));
+  assert.equal(missingPackages([{ package: 'lent', why: '', probe: 'kfs-lent' }]).length, 1);
 });

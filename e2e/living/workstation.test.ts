@@ -40,6 +40,13 @@ software() { restic backup --stdin --stdin-filename=mirror.tar --tag=software; }
 tar -cf mirror.tar mirror; software < mirror.tar; head -c 30000 mirror.tar | software
 cd tree; restic backup . --tag=cluster`);
 
+// In place of ssh, the server's program runs here, with the disk at /mnt.
+await shell(`install -D /dev/stdin bin/ssh <<'EOF'
+#!/bin/sh
+printf '%s\\n' "$@" > '${cwd}/words'
+exec unshare --map-root-user --mount sh -ec 'mount --bind "$0" /mnt; exec /usr/lib/openssh/sftp-server -R' '${cwd}/disk'
+EOF`);
+
 const restore = (state: string, backups: string, keys: string, repository = 'disk') =>
   execa(
     join(CHECKOUT, 'kfs'),
@@ -77,12 +84,7 @@ for (const [target, word] of [
     const paths = statePaths(join(cwd, target.slice(0, 4)));
     cpSync(join(cwd, 'old'), paths.root, { recursive: true });
     cpSync(join(cwd, 'backups'), join(paths.pki, 'restic/passphrase'));
-    // In place of ssh, the server's program runs here, with the disk at /mnt.
-    await shell(`install -D /dev/stdin bin/ssh <<'EOF'
-#!/bin/sh
-printf '%s\\n' "$@" > '${cwd}/words'
-exec unshare --map-root-user --mount sh -ec 'mount --bind "$0" /mnt; exec /usr/lib/openssh/sftp-server -R' '${cwd}/disk'
-EOF`);
+    rmSync(join(cwd, 'words'), { force: true });
     t.mock.property(process, 'env', { ...process.env, PATH });
     const plan = { ...loadPlan(paths.plan), backup: { target: target.replace('DISK', '/mnt'), hour: 3 } };
     const source = new BackupSource(restic, accessOf(plan, paths));

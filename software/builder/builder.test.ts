@@ -129,9 +129,9 @@ describe('the builder', { skip, timeout: 900_000 }, () => {
       '-c',
       'go version; ls /usr/src; cat /etc/apt/sources.list; qemu-system-x86_64 --version',
     ]);
-    assert.match(output, /go version go1/);
+    assert.match(output, /go version go1\.24\./);
     assert.doesNotMatch(output, /linux-source|backports/);
-    assert.match(output, /QEMU emulator version/);
+    assert.match(output, /QEMU emulator version 1\d\./);
   });
 
   test('shows the folders that are named, writable, and works in the one that is asked for', async () => {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
+import { installLine } from '../../../base/host-packages.ts';
 import { compileChapter } from '../chapter.ts';
 import { sortFindings } from '../finding.ts';
 import { brief, fence, step } from '../testing/books.ts';
@@ -39,6 +40,7 @@ test('shell-syntax: what bash cannot read, at its line, checks too', async () =>
 test('shellcheck: a program that is missing is said once, with how to install it', async () => {
   const result = await shellPrograms(texts(step('a', 'x'), step('b', 'y')), '/nowhere/shellcheck');
   assert.deepEqual(result, { findings: [], notice: SHELLCHECK_MISSING });
+  assert.ok(SHELLCHECK_MISSING.endsWith(`(to install it: ${installLine([{ package: 'shellcheck' }])})`));
   assert.match(SHELLCHECK_MISSING, /to install it: .* shellcheck/i);
 });
 

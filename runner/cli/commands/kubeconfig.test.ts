@@ -49,7 +49,10 @@ test('it overwrites nothing', () => {
     const { status, stdout, stderr } = kubeconfig(taken);
     assert.notEqual(status, 0);
     assert.equal(stdout, '');
-    assert.match(stderr, taken === file ? /other contents\n.*name another file/ : /isn't a regular file/);
+    assert.match(
+      stderr,
+      taken === file ? /exists, and has other contents\n.*name another file/ : /isn't a regular file/,
+    );
   }
   assert.equal(readFileSync(file, 'utf8'), 'mine');
 });

@@ -134,7 +134,11 @@ test('a machine that is only planned, or still joins, is no fault', () => {
   fail(seen, 'n4', 'node');
   const health = assess(seen);
   assert.equal(health.verdict, 'well');
-  assert.deepEqual(part(health, 'machines').lines.slice(1, 3), ['Joining: n4.', 'Not installed yet: n5.']);
+  assert.deepEqual(part(health, 'machines').lines.slice(1), [
+    'Joining: n4.',
+    'Not installed yet: n5.',
+    'You can’t lose a machine now: the API’s address can’t move; the cluster’s own pods aren’t spread.',
+  ]);
 });
 
 test('without a journal, a dead machine is still missed if the cluster knows it', () => {

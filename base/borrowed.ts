@@ -1,10 +1,9 @@
 /** Where the tools are that software/builder/tools.ts has borrowed for this host. */
 import { existsSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { delimiter } from 'node:path';
+import { cacheFolder } from './cache-folder.ts';
 
-export const borrowedFolder = (): string =>
-  join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'kfs', 'tools');
+export const borrowedFolder = (): string => cacheFolder('tools');
 
 /** Puts them first in the PATH of this process, and so of all that it starts. */
 export function useBorrowed(): void {

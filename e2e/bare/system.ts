@@ -70,11 +70,10 @@ export class BareSystem {
     return child;
   }
 
-  /** Resolves with what the script has printed, if it ends with this status. */
-  async run(script: string, status = 0): Promise<string> {
+  /** Resolves with what the script has printed, if it succeeds. */
+  async run(script: string): Promise<string> {
     const { exitCode, stdout } = await this.start(script);
-    if (exitCode !== status)
-      throw new Error(`${script} ended with status ${exitCode}:\n${stdout.slice(-3000)}`);
+    if (exitCode !== 0) throw new Error(`${script} ended with status ${exitCode}:\n${stdout.slice(-3000)}`);
     return stdout;
   }
 

@@ -1,6 +1,7 @@
 /** Where the source of the lab's kernel comes from. Debian's backports keep each version for only a few months. */
 import { KfsError } from '../../base/errors.ts';
 import type { Report } from '../../software/builder/cache.ts';
+import { PERMANENT_ARCHIVE } from '../../software/builder/mirror.ts';
 import type { DebianPackage } from '../../software/debian/package-index.ts';
 import { type DownloadOptions, download, Unavailable } from '../../software/download.ts';
 
@@ -26,9 +27,6 @@ const PINNED = [
   },
 ];
 
-/** Keeps every file that Debian has ever published, under its SHA-1. It's slow, so the mirror goes first. */
-const PERMANENT = 'https://snapshot.debian.org/file';
-
 /** All, or the one that `KFS_LAB_KERNEL` names. */
 export function pinnedKernels(series = process.env.KFS_LAB_KERNEL): typeof PINNED {
   const chosen = PINNED.filter(pin => !series || pin.series === series);
@@ -49,7 +47,7 @@ export function kernelSources(
   const others = backports.filter(({ sha256 }) => pins.every(pin => pin.sha256 !== sha256));
   return [
     ...pins.flatMap(pin => inArchive(backports.find(({ sha256 }) => sha256 === pin.sha256))),
-    ...pins.map(({ version, sha1, sha256 }) => ({ version, url: `${PERMANENT}/${sha1}`, sha256 })),
+    ...pins.map(({ version, sha1, sha256 }) => ({ version, url: `${PERMANENT_ARCHIVE}/${sha1}`, sha256 })),
     ...pins.flatMap(pin => inArchive(others.findLast(({ name }) => name === `linux-source-${pin.series}`))),
   ];
 }

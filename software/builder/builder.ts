@@ -2,7 +2,7 @@
  * The builder: a Debian chroot, the same on every workstation, in which kernel, software and images are made.
  * Made once by the seed's mmdebstrap, as root or in a user namespace, and kept in the user's cache.
  */
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
 import { ensurePackages } from '../../base/host-packages.ts';
@@ -11,7 +11,7 @@ import { aptMeter } from './apt.ts';
 import { cached, cacheFolder, digestOf, type Report } from './cache.ts';
 import { discard } from './discard.ts';
 import { builderPackages } from './host.ts';
-import { insideArgv, insideEnv, type RunOptions, USER_NAMESPACES, unshareArgv } from './inside.ts';
+import { insideArgv, insideEnv, type RunOptions, USER_NAMESPACES } from './inside.ts';
 import { type DebianMirror, debianMirror, sourceLine } from './mirror.ts';
 import { namespacesDenied } from './namespaces.ts';
 import { ALL_PACKAGES, BACKPORTS, FROM_BACKPORTS, RELEASE } from './packages.ts';
@@ -42,8 +42,6 @@ export interface Watch {
 const GIB = 2 ** 30;
 /** About how many packages the builder has: for the percentage only. */
 const EXPECTED_PACKAGES = 250;
-// biome-ignore lint/suspicious/noTemplateCurlyInString: dpkg's own placeholders
-const DPKG_FORMAT = '${Package} ${Version}\\n';
 const asRoot = (): boolean => process.getuid?.() === 0;
 
 /** Returns the builder, making it first (under a minute, a few hundred MB to fetch) when it is not in the cache. */
@@ -103,10 +101,6 @@ async function make(draft: string, report: Report, signal?: AbortSignal): Promis
     signal,
     what: 'making the builder',
   });
-  // An ordinary user's PATH may lack /usr/sbin, where chroot is.
-  const list = ['chroot', join(draft, 'root'), 'dpkg-query', '-W', '-f', DPKG_FORMAT];
-  const listed = await run([...unshareArgv(asRoot()), ...list], { env: insideEnv(process.env) });
-  await writeFile(join(draft, 'packages.txt'), listed.output);
   report({ phase: 'builder', done: 100, total: 100, text: 'the builder is ready' });
 }
 

@@ -5,11 +5,12 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, open, readFile, rename, rm, statfs } from 'node:fs/promises';
-import { homedir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execaSync } from 'execa';
 import { KfsError } from '../../base/errors.ts';
+
+export { cacheFolder } from '../../base/cache-folder.ts';
 
 /** What long work tells whoever waits for it; `done` of `total` in whatever unit the phase has. */
 export interface Progress {
@@ -19,11 +20,6 @@ export interface Progress {
   text: string;
 }
 export type Report = (progress: Progress) => void;
-
-/** `$XDG_CACHE_HOME/kfs` or `~/.cache/kfs`, or a folder below it. */
-export function cacheFolder(...parts: string[]): string {
-  return join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'kfs', ...parts);
-}
 
 /** A short name for a set of inputs. */
 export function digestOf(...inputs: (string | Buffer)[]): string {

@@ -14,6 +14,9 @@ export interface DebianMirror {
 
 const PUBLIC = 'http://deb.debian.org/debian';
 
+/** Keeps every file that Debian has ever published, under its SHA-1. It's slow, so the mirror goes first. */
+export const PERMANENT_ARCHIVE = 'https://snapshot.debian.org/file';
+
 /** One line for each index that the host's apt would fetch. */
 const FORMAT = '$(REPO_URI)|$(SUITE)|$(CREATED_BY)|$(ORIGIN)|$(LABEL)';
 

@@ -81,8 +81,11 @@ async function write(
     return printBook({ book, paper, file, signal, say: text => log?.(`${text}\n`) });
   }
   const { publishSite } = await import('../../publish/publish-site.ts');
-  const { prepareReleases } = await import('../../publish/releases.ts');
-  const files = withSoftware ? await prepareReleases(log ? progressLine() : () => {}, signal) : {};
+  let files: Record<string, string> = {};
+  if (withSoftware) {
+    const { prepareReleases } = await import('../../publish/releases.ts');
+    files = await prepareReleases(log ? progressLine() : () => {}, signal);
+  }
   await publishSite({ book, base, out, pdf: withPdf, files, signal, log });
   if (withSoftware)
     log?.(

@@ -65,3 +65,6 @@ export async function askCeph(machine: Machine, signal: AbortSignal): Promise<Ce
     }));
   return { ...rest, disks };
 }
+
+/** Whether placement groups in this state have all their copies. */
+export const isClean = ({ state }: { state: string }): boolean => /^active\+clean\b/.test(state);

@@ -1,4 +1,6 @@
 /** Answers "can I lose a machine now?". What isn't known counts as missing. */
+
+import { isClean } from './ceph.ts';
 import type { MachineHealth } from './model.ts';
 import { isCurrent } from './reading.ts';
 import { hasCurrentStatus, type Seen } from './seen.ts';
@@ -17,22 +19,21 @@ export const unbuiltReserves = ({ workstation }: Seen): string[] =>
 export function missingReserves(seen: Seen, all: MachineHealth[]): string[] {
   const members = all.filter(({ state, joining }) => state !== 'planned' && !joining);
   if (members.length < 3) return ['that takes three machines'];
-  const up = members.filter(({ state }) => state === 'answers');
-  const voters = up.filter(({ etcd }) => etcd === 'leader' || etcd === 'follower');
+  if (members.some(({ state }) => state !== 'answers')) return ['one is missing already'];
+  const voters = members.filter(({ etcd }) => etcd === 'leader' || etcd === 'follower');
   const passes = ({ name, status }: MachineHealth) => {
     const readings = seen.machines.get(name)!;
     return hasCurrentStatus(readings) && !readings.status.problem && status?.rows.every(({ ok }) => ok);
   };
-  if (up.length < members.length) return ['one is missing already'];
   return [
     !hasSpare(voters.length, members.filter(({ roles }) => roles.includes('etcd')).length) &&
       'etcd needs every member',
-    up.filter(({ roles }) => roles.includes('control')).length < 2 && 'there is no second API server',
+    members.filter(({ roles }) => roles.includes('control')).length < 2 && 'there is no second API server',
     ...unbuiltReserves(seen),
     ofCeph(seen),
-    !(isCurrent(seen.kubernetes, seen.now) && up.filter(({ node }) => node?.ready).length > 1) &&
+    !(isCurrent(seen.kubernetes, seen.now) && members.filter(({ node }) => node?.ready).length > 1) &&
       'no second node is known to be ready',
-    !up.every(passes) && 'not all tests have passed',
+    !members.every(passes) && 'not all tests have passed',
   ].filter(lack => typeof lack === 'string');
 }
 
@@ -43,5 +44,5 @@ function ofCeph({ ceph, now }: Seen): string | false {
   const { quorum, monitors, copies, groups } = ceph.value;
   if (!hasSpare(quorum.length, monitors.length)) return 'Ceph needs every monitor';
   if (Math.min(...copies) < 3) return `Ceph keeps only ${count(Math.min(...copies), 'copy', 'copies')}`;
-  return groups.some(({ state }) => !/^active\+clean\b/.test(state)) && 'Ceph’s copies aren’t complete';
+  return !groups.every(isClean) && 'Ceph’s copies aren’t complete';
 }

@@ -1,4 +1,6 @@
 /** Each part of the cluster in a few sentences. The first sentence is the one that matters most. */
+
+import { isClean } from './ceph.ts';
 import type { MachineHealth, Part } from './model.ts';
 import { isCurrent, type Reading } from './reading.ts';
 import { missingReserves } from './reserve.ts';
@@ -83,7 +85,7 @@ export const ceph: Summarize = (seen, all) =>
     const { health, checks, disks, monitors, quorum, copies, groups, space, versions } = value;
     const up = disks.filter(disk => disk.up).length;
     const total = groups.reduce((sum, group) => sum + group.count, 0);
-    const clean = groups.filter(({ state }) => /^active\+clean\b/.test(state));
+    const clean = groups.filter(isClean);
     const whole = clean.reduce((sum, group) => sum + group.count, 0);
     const kept =
       copies.length === 1 ? count(copies[0]!, 'copy', 'copies') : `${copies[0]} to ${copies.at(-1)} copies`;

@@ -9,12 +9,15 @@ title: Kubernetes From Scratch
 # The steps that commands run: `kfs install` for a new machine's config, and `kfs plan remove`.
 # After the step `examples`, the runner skips all steps that are marked `example`.
 # After `rebuild`, it skips those, too, and the page of `seal`.
+# Once the reader has passed `volumes`, a join to three control machines runs the chapter of `reserves` up to that step.
 hooks:
   config: os-config
   remove: scale-gone
   examples: proof-examples-remove
   rebuild: restore-blank
   seal: trust-backup
+  volumes: storage-provisioner
+  reserves: scale-blocklist
 # The steps that a command runs, in this order. One that isn't marked `asked` runs again wherever it has run before.
 procedures:
   restore-etcd:

@@ -9,6 +9,7 @@ import { runBook, succeeds } from './book-run.ts';
 import { onCluster } from './cluster.ts';
 import { addMachines, joinWithRunner } from './power-on.ts';
 import { replace } from './replace.ts';
+import { survives } from './survival.ts';
 
 /** What the cluster needs before it can install machines by itself, without the drills. */
 const GROWN = 'scale-where';
@@ -23,7 +24,7 @@ export const joiningSuite: Suite = {
   run: onCluster('joining', (state, { signal }) => [
     () => addMachines(state, ['2'], [], signal),
     () => joinWithRunner(state, ['n2', 'n3'], signal),
-    () => runBook(state, ['--from', 'scale-nodes', '--to', GROWN], signal),
+    () => survives(state, signal),
     () => runBook(state, [AWAY], signal),
     () => addMachines(state, ['2'], [], signal),
     () => joinWhileAway(state, ['n4', 'n5'], 'n1', signal),

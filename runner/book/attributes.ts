@@ -34,7 +34,7 @@ export const FORMS: Record<string, { form: Form; kinds: readonly StepKind[] }> =
   either: { form: 'id', kinds: ['step', 'event', 'gate'] },
   notrun: { form: 'flag', kinds: KINDS },
   lab: { form: 'flag', kinds: KINDS },
-  later: { form: 'flag', kinds: ['step'] },
+  later: { form: 'flag', kinds: ['step', 'gate'] },
   when: { form: 'conditions', kinds: KINDS },
   several: { form: 'flag', kinds: KINDS },
   dhcp: { form: 'flag', kinds: KINDS },

@@ -10,7 +10,16 @@ export interface WrittenHooks {
 
 /** Released editions have no `hooks`, and `--book` must still open them. */
 const RELEASED: Hooks = { config: 'os-config', remove: 'scale-gone' };
-const NAMES: string[] = ['config', 'remove', 'examples', 'rebuild', 'seal'] satisfies (keyof Hooks)[];
+const NAMES: string[] = [
+  'config',
+  'remove',
+  'examples',
+  'rebuild',
+  'seal',
+  'rekey',
+  'volumes',
+  'reserves',
+] satisfies (keyof Hooks)[];
 
 export function hooksOf(written: WrittenHooks | undefined, steps: readonly Step[]): Hooks {
   const valid = Object.entries(written?.steps ?? RELEASED).filter(

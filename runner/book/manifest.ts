@@ -132,6 +132,12 @@ export interface Hooks {
   rebuild?: string;
   /** Writes the first backup of the keys. */
   seal?: string;
+  /** Deletes the keys of a rebuild. The new ones need the page of `seal` again. */
+  rekey?: string;
+  /** From this step on, pods can have volumes. */
+  volumes?: string;
+  /** Its chapter, up to this step, lets the cluster survive a machine. */
+  reserves?: string;
 }
 
 /** Tells whether services on which other machines depend are well. It passes on a machine that doesn't run them yet. */

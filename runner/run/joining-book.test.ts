@@ -89,6 +89,19 @@ const proven = ({ core }: Simulation): string[] =>
       return cell.status !== 'done' || drill || lesson || migrates || byHand ? [] : [keyOf(cell)];
     });
 
+const scaleOut = manifest.chapters.find(({ slug }) => slug === 'many-machines/scale-out')!.steps;
+const RESERVES = scaleOut.slice(0, scaleOut.indexOf('scale-single'));
+
+function assertSurvives(cluster: Simulation): void {
+  const cells = proven(cluster);
+  for (const cell of [
+    ...MEMBERS.map(name => `scale-keepalived ${name}`),
+    'scale-copies n1',
+    'scale-spread workstation',
+  ])
+    assert.ok(cells.includes(cell), cell);
+}
+
 for (const { name, from, to, joining, off } of CHANGES)
   for (const { chapter, done, cluster } of ENDS.get(from)!)
     test(`after ${chapter}, ${name}`, async () => {
@@ -97,7 +110,9 @@ for (const { name, from, to, joining, off } of CHANGES)
       const byRun = joined.under(to);
       assert.equal(await joined.join(joining, off), undefined);
       if (off) assert.equal(await joined.join([]), undefined);
-      await byRun.run({ what: done });
+      const survives = [three, four].includes(to) && done.includes('one-machine/storage');
+      await byRun.run({ what: survives ? [...done, ...RESERVES] : done });
+      if (survives) assertSurvives(joined);
       assert.deepEqual([...joined.refusals, ...byRun.refusals], []);
       assert.deepEqual(proven(joined), proven(byRun));
       const steps = joined.ran.map(cell => joined.core.step(cell.split(' ')[0]!));
@@ -123,6 +138,16 @@ test('machines that come one after the other, or were stuck halfway, end like th
   );
   for (const other of [apart, stuck])
     assert.deepEqual([other.refusals, proven(other)], [[], proven(together)]);
+});
+
+test("the third control machine finishes the job, even if a planned worker hasn't come", async () => {
+  const cluster = afterProof().under(four);
+  assert.equal(await cluster.join(['n2']), undefined);
+  assert.ok(!cluster.ran.includes('scale-address-free n1'));
+  assert.equal(await cluster.join(['n3']), undefined);
+  assertSurvives(cluster);
+  assert.equal(await cluster.join(['n4']), undefined);
+  assert.deepEqual(cluster.refusals, []);
 });
 
 test('a join repeats what it needs of a newer edition, but restarts no member for that', async () => {

@@ -10,6 +10,7 @@ import type { Core } from './core.ts';
 import type { Cells } from './derive.ts';
 import { differing, latest } from './fold.ts';
 import { reachedSteps } from './reached.ts';
+import { reserveSteps } from './reserves.ts';
 import { Book, type CellRef, hostOf } from './subjects.ts';
 
 type Rule = (step: Step, ref: CellRef) => boolean;
@@ -28,10 +29,13 @@ export function joining(
   const members = others.filter(({ name }) => begun.has(name));
   const before = new Book(book.manifest, book.plan && { ...book.plan, machines: members });
   const reached = reachedSteps(core, before);
+  // Their turns would wait for a machine that is off.
+  const reserves = off.length > 0 ? [] : reserveSteps(book, reached, absent);
 
   const isForNewMachine: Rule = (step, { subject }) => names.includes(subject) && reached.has(step.id);
   const appliesOnlyNow: Rule = (step, { subject }) =>
     names.length > 0 && reached.has(step.id) && !before.subjects(step.id).includes(subject);
+  const isMissingReserve: Rule = (step, ref) => reserves.includes(step.id) && !latest(cells.folded(ref));
   const listsOtherMachines: Rule = (step, ref) => {
     if (step.kind === 'event' || latest(cells.folded(ref))?.digest !== step.digest) return false;
     const changed = changedVariables(cells, step, ref);
@@ -57,7 +61,7 @@ export function joining(
     (...rules: Rule[]) =>
     (ref: CellRef) =>
       rules.some(rule => rule(book.step(ref.step)!, ref));
-  const isWanted = any(isForNewMachine, appliesOnlyNow, listsOtherMachines);
+  const isWanted = any(isForNewMachine, appliesOnlyNow, isMissingReserve, listsOtherMachines);
   const isExcluded = any(
     isOptional,
     waitsForAbsent,

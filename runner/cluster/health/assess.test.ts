@@ -4,7 +4,6 @@ import { KfsError } from '../../../base/errors.ts';
 import { assess } from './assess.ts';
 import type { Health, PartId } from './model.ts';
 import { parsePulse } from './pulse.ts';
-import { RESERVE_STEPS } from './reserve.ts';
 import type { Seen } from './seen.ts';
 import { VOLUMES_STEP } from './summaries.ts';
 import { fresh, NOW, wellCluster } from './testing/seen.ts';
@@ -137,7 +136,7 @@ test('a machine that is only planned, or still joins, is no fault', () => {
   assert.deepEqual(part(health, 'machines').lines.slice(1), [
     'Joining: n4.',
     'Not installed yet: n5.',
-    'You can’t lose a machine now: the API’s address can’t move; the cluster’s own pods aren’t spread.',
+    'You can lose one machine now.',
   ]);
 });
 
@@ -161,20 +160,20 @@ test('the last backups are the newest snapshot of any machine, and the backup of
 test('a machine can be lost only if all that takes over is known to be there', () => {
   const answer = (spoil: (seen: Seen) => unknown, count = 3) => {
     const seen = wellCluster(count);
-    seen.workstation.built = new Set(Object.keys(RESERVE_STEPS));
     spoil(seen);
     return part(assess(seen), 'machines').lines.at(-1)!;
   };
   assert.equal(
     answer(() => {}),
-    'You can lose one machine now, unless keepalived was stopped.',
+    'You can lose one machine now.',
   );
   assert.match(
     answer(() => {}, 2),
     /takes three/,
   );
   const spoiled: [(seen: Seen) => unknown, RegExp][] = [
-    [seen => seen.workstation.built.clear(), /address can’t move/],
+    [seen => delete seen.machines.get('n3')!.pulse.value!.keepalived, /keepalived doesn’t run on n3/],
+    [seen => seen.kubernetes.value!.pods.map(pod => Object.assign(pod, { node: 'n1' })), /DNS isn’t ready/],
     [seen => silence(seen, 'n2'), /missing already/],
     [seen => fail(seen, 'n2', 'address'), /not all tests/],
     [seen => Object.assign(seen.machines.get('n2')!.pulse, { value: parsePulse('') }), /etcd needs every/],
@@ -200,8 +199,9 @@ test('an answer that is old, or that counts on a dead machine, gets no tick', ()
 
 test('volumes without a backup, and three machines without Scale out, get attention', () => {
   const seen = wellCluster();
+  delete seen.machines.get('n2')!.pulse.value!.keepalived;
   seen.workstation.built.add(VOLUMES_STEP);
-  assert.match(assess(seen).warnings[0]!.text, /still depends on its first machine/);
+  assert.match(assess(seen).warnings[0]!.text, /can’t move to n2/);
   const after = (name: string, ok: boolean, text: string) => {
     seen.machines.get(name)!.status.value!.push({ name: 'backup', ok, text });
     return part(assess(seen), 'backups').state;
@@ -209,4 +209,19 @@ test('volumes without a backup, and three machines without Scale out, get attent
   assert.equal(after('n1', true, 'other machines take the backups'), 'attention');
   assert.equal(after('n2', true, '9 MiB, 3 hours old'), 'ok');
   assert.equal(after('n3', false, 'the last attempt was cut off'), 'attention');
+});
+
+test("a fault of the whole cluster is named once, and an unsaved claim takes the backups' tick", () => {
+  const seen = wellCluster();
+  for (const { status } of seen.machines.values())
+    status.value!.push(
+      { name: 'unsaved', ok: false, text: 'home/nas' },
+      { name: 'own', ok: false, text: '' },
+    );
+  const health = assess(seen);
+  assert.deepEqual(
+    health.faults.map(({ machine }) => machine),
+    ['n1', 'n1', 'n2', 'n3'],
+  );
+  assert.equal(part(health, 'backups').state, 'attention');
 });

@@ -11,7 +11,7 @@ export function assess(seen: Seen): Health {
   const { name, network, api } = seen.plan;
   const machines = seen.plan.machines.map(machine => machineHealth(seen, machine));
   const parts = partsOf(seen, machines);
-  const faults = machines.flatMap(machine => faultsOf(seen, machine));
+  const faults = faultsOf(seen, machines);
   return {
     at: seen.now,
     name,

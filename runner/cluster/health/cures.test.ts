@@ -4,7 +4,6 @@ import { readBook } from '../../book/compile.ts';
 import { CHECKOUT } from '../../state.ts';
 import { cureOfTest, PAGES } from './cures.ts';
 import { SUBJECTS } from './parts.ts';
-import { RESERVE_STEPS } from './reserve.ts';
 import { VOLUMES_STEP } from './summaries.ts';
 
 const book = await readBook(CHECKOUT);
@@ -30,7 +29,7 @@ test('every part waits for a step of the chapter that it names', () => {
 
 test('a test of kfs-status that the book installs has a cure of its own', () => {
   const paths = book.manifest.steps.flatMap(({ files }) => files.map(({ path }) => path));
-  const names = paths.flatMap(path => /^\/etc\/kfs\/status\.d\/(.+)\.sh$/.exec(path)?.[1] ?? []);
+  const names = paths.flatMap(path => /^\/etc\/kfs\/(?:status|cluster)\.d\/(.+)\.sh$/.exec(path)?.[1] ?? []);
   assert.ok(names.includes('etcd'));
   assert.deepEqual(
     names.filter(name => cureOfTest(name, 'n1').next.includes('status.d')),
@@ -38,10 +37,6 @@ test('a test of kfs-status that the book installs has a cure of its own', () => 
   );
 });
 
-test('the steps that stand for volumes and reserves are in the book', () => {
-  for (const step of [VOLUMES_STEP, ...Object.keys(RESERVE_STEPS)])
-    assert.ok(
-      book.manifest.steps.some(({ id }) => id === step),
-      step,
-    );
+test('health and joining agree on the step that brings volumes', () => {
+  assert.equal(VOLUMES_STEP, book.manifest.hooks.volumes);
 });

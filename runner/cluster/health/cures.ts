@@ -32,6 +32,7 @@ export const PAGES = {
   volumes: link('How full are they?', 'one-machine/storage-volumes', 'how-full-are-they'),
   address: link('An address that moves', 'many-machines/scale-out-address'),
   backups: link('Every night', 'living-with-it/backups-nightly'),
+  alerts: link('Alerts', 'living-with-it/alerts'),
   smart: link('Alerts', 'living-with-it/alerts', 'more-tests'),
 } satisfies Record<string, BookLink>;
 
@@ -57,6 +58,9 @@ const TESTS = new Map<string, [string, BookLink]>([
   ['volumes', ['sudo df --type=ext4 --human-readable', PAGES.volumes]],
   ['claimed', ['sudo ceph df', PAGES.volumes]],
   ['backup', [log('kfs-backup'), PAGES.backups]],
+  ['unsaved', [log('kfs-backup'), PAGES.backups]],
+  ['pods', ['kubectl get pods --all-namespaces', PAGES.alerts]],
+  ['quotas', ['kubectl get pvc --all-namespaces', PAGES.alerts]],
   ['smart', ['sudo smartctl --scan', PAGES.smart]],
 ]);
 
@@ -67,5 +71,8 @@ export function cureOfTest(name: string, machine: string): Cure {
   if (name === 'certificates') return RENEW;
   const trace = /^[\w.-]+$/.test(name) ? `sudo sh -eux /etc/kfs/status.d/${name}.sh` : 'sudo kfs-status';
   const [command, cure] = TESTS.get(name) ?? [trace, PAGES.status];
-  return { next: `On ${machine}, run \`${command}\`.`, cure };
+  return {
+    next: `On ${command.startsWith('kubectl') ? 'the workstation' : machine}, run \`${command}\`.`,
+    cure,
+  };
 }

@@ -3,11 +3,17 @@ import { KfsError } from '../../../base/errors.ts';
 import { cureOfTest, PAGES } from './cures.ts';
 import type { Finding, MachineHealth } from './model.ts';
 import { hasCurrentStatus, isUnplugged, type Seen } from './seen.ts';
-import { ITSELF } from './status.ts';
+import { ITSELF, OF_CLUSTER } from './status.ts';
 import { plain } from './words.ts';
 
+/** A fault of the whole cluster is named once, for the first machine that reports it. */
+export function faultsOf(seen: Seen, machines: MachineHealth[]): Finding[] {
+  const named = new Set<string>();
+  return machines.flatMap(machine => faultsOfMachine(seen, machine, named));
+}
+
 /** A machine that is still joining reboots and lacks services, and neither is a fault. */
-export function faultsOf(seen: Seen, machine: MachineHealth): Finding[] {
+function faultsOfMachine(seen: Seen, machine: MachineHealth, named: Set<string>): Finding[] {
   const { name, state, joining, status } = machine;
   if (joining) return [];
   if (state === 'silent') return [{ machine: name, ...silence(seen, machine) }];
@@ -16,7 +22,8 @@ export function faultsOf(seen: Seen, machine: MachineHealth): Finding[] {
   const { problem } = readings.status;
   const failed = problem
     ? [{ name: ITSELF, text: plain(problem.message) }]
-    : (status?.rows.filter(({ ok }) => !ok) ?? []);
+    : (status?.rows.filter(row => !row.ok && !named.has(row.name + row.text)) ?? []);
+  for (const row of failed) if (OF_CLUSTER.includes(row.name)) named.add(row.name + row.text);
   return failed.map(row => ({
     machine: name,
     text: `${name}: the test ${row.name} fails${row.text && `: ${row.text}`}`,

@@ -8,12 +8,15 @@ const PAUSE_MS = 1000;
 export interface Pulse {
   addresses: string[];
   versions: Record<string, string>;
+  /** It can take the API's address. */
+  keepalived?: true;
   etcd?: MachineHealth['etcd'];
 }
 
 const SCRIPT = `read -r kernel < /proc/sys/kernel/osrelease
 echo "kernel $kernel"
 ip -oneline -4 address show to "$KFS_API_ADDRESS/32"
+test ! -e /run/keepalived/vrrp.pid || echo keepalived
 if [[ " $KFS_ROLES " == *" etcd "* ]]; then
   curl --silent --noproxy '*' --max-time 10 http://127.0.0.1:2381/metrics |
     grep --extended-regexp '^etcd_server_(is_leader|has_leader|is_learner|version)[ {]' ||
@@ -39,6 +42,7 @@ export function parsePulse(output: string): Pulse {
   return {
     addresses: [...output.matchAll(/ inet ([\d.]+)/g)].map(match => match[1]!),
     versions: { ...(kernel && { Linux: plain(kernel) }), ...(version && { etcd: plain(version) }) },
+    ...(/^keepalived$/m.test(output) && { keepalived: true }),
     ...(etcd && { etcd }),
   };
 }

@@ -4,16 +4,15 @@ import { isClean } from './ceph.ts';
 import type { MachineHealth } from './model.ts';
 import { isCurrent } from './reading.ts';
 import { hasCurrentStatus, type Seen } from './seen.ts';
-import { count } from './words.ts';
+import { OF_CLUSTER } from './status.ts';
+import { count, listed } from './words.ts';
 
-/** The steps of Scale out whose work no reading shows, and what holds without them. */
-export const RESERVE_STEPS = {
-  'scale-keepalived': 'the API’s address can’t move',
-  'scale-spread': 'the cluster’s own pods aren’t spread',
-};
-
-export const unbuiltReserves = ({ workstation }: Seen): string[] =>
-  Object.entries(RESERVE_STEPS).flatMap(([step, lack]) => (workstation.built.has(step) ? [] : [lack]));
+/** The control machines that have joined, answer, and couldn't take the API's address. */
+export const withoutKeepalived = (seen: Seen, all: MachineHealth[]): string[] =>
+  all
+    .filter(({ roles, state, joining }) => roles.includes('control') && state === 'answers' && !joining)
+    .map(({ name }) => name)
+    .filter(name => !seen.machines.get(name)?.pulse.value?.keepalived);
 
 /** Empty if the cluster would go on without any one machine. */
 export function missingReserves(seen: Seen, all: MachineHealth[]): string[] {
@@ -21,15 +20,21 @@ export function missingReserves(seen: Seen, all: MachineHealth[]): string[] {
   if (members.length < 3) return ['that takes three machines'];
   if (members.some(({ state }) => state !== 'answers')) return ['one is missing already'];
   const voters = members.filter(({ etcd }) => etcd === 'leader' || etcd === 'follower');
+  const fixed = withoutKeepalived(seen, members);
   const passes = ({ name, status }: MachineHealth) => {
     const readings = seen.machines.get(name)!;
-    return hasCurrentStatus(readings) && !readings.status.problem && status?.rows.every(({ ok }) => ok);
+    return (
+      hasCurrentStatus(readings) &&
+      !readings.status.problem &&
+      status?.rows.every(row => row.ok || OF_CLUSTER.includes(row.name))
+    );
   };
   return [
     !hasSpare(voters.length, members.filter(({ roles }) => roles.includes('etcd')).length) &&
       'etcd needs every member',
     members.filter(({ roles }) => roles.includes('control')).length < 2 && 'there is no second API server',
-    ...unbuiltReserves(seen),
+    fixed.length > 0 && `the API’s address can’t move, because keepalived doesn’t run on ${listed(fixed)}`,
+    !isDnsSpread(seen) && 'the cluster’s DNS isn’t ready on two machines',
     ofCeph(seen),
     !(isCurrent(seen.kubernetes, seen.now) && members.filter(({ node }) => node?.ready).length > 1) &&
       'no second node is known to be ready',
@@ -45,4 +50,11 @@ function ofCeph({ ceph, now }: Seen): string | false {
   if (!hasSpare(quorum.length, monitors.length)) return 'Ceph needs every monitor';
   if (Math.min(...copies) < 3) return `Ceph keeps only ${count(Math.min(...copies), 'copy', 'copies')}`;
   return !groups.every(isClean) && 'Ceph’s copies aren’t complete';
+}
+
+function isDnsSpread({ kubernetes }: Seen): boolean {
+  const pods = kubernetes.value?.pods.filter(
+    ({ namespace, name, ready }) => ready && namespace === 'kube-system' && name.startsWith('coredns-'),
+  );
+  return new Set(pods?.map(({ node }) => node)).size > 1;
 }

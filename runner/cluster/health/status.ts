@@ -4,7 +4,7 @@ import type { StatusRow } from './model.ts';
 import { lastLine, plain } from './words.ts';
 
 /** `kfs-status` gives each test 20 seconds. While etcd or Ceph is down, several tests use them up. */
-const LIMIT_MS = 120_000;
+const LIMIT_MS = 180_000;
 const ABSENT = 'kfs-status is not installed';
 
 /** An ordinary user's PATH lacks the directory. */
@@ -16,6 +16,9 @@ export type Status = StatusRow[] | null;
 
 /** The name of the row that reports a failure of `kfs-status` itself. */
 export const ITSELF = 'kfs-status';
+
+/** The tests that give the same result on every machine that has their keys. */
+export const OF_CLUSTER = ['backup', 'ceph', 'pods', 'quotas', 'unsaved'];
 
 export const askStatus = async (machine: Machine, signal: AbortSignal): Promise<Status> =>
   parseStatus(await machine.capture(SCRIPT, {}, LIMIT_MS, signal));

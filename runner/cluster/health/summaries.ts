@@ -48,7 +48,7 @@ export const machines: Summarize = (seen, all) => {
     untested && 'No results of kfs-status yet.',
     missing.length > 0
       ? `You can’t lose a machine now: ${missing.join('; ')}.`
-      : 'You can lose one machine now, unless keepalived was stopped.',
+      : 'You can lose one machine now.',
   ]);
 };
 
@@ -149,7 +149,7 @@ export const backups: Summarize = ({ now, workstation: { keysBackup, snapshotAt,
   const rows = all.flatMap(({ status }) => status?.rows.filter(({ name }) => name === 'snapshots') ?? []);
   const newest = newestSnapshot(rows.map(({ text }) => text));
   const nightly = inState(all, 'answers').flatMap(
-    ({ status }) => status?.rows.filter(({ name }) => name === 'backup') ?? [],
+    ({ status }) => status?.rows.filter(({ name }) => ['backup', 'unsaved'].includes(name)) ?? [],
   );
   // A machine without the keys passes the test, and names no age.
   const last = nightly.find(({ ok }) => !ok) ?? nightly.find(({ text }) => /hours old$/.test(text));

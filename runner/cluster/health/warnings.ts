@@ -1,7 +1,7 @@
 /** What the details show and no fault explains. A warning doesn't change the verdict. */
 import { cureOfTest, PAGES, RENEW } from './cures.ts';
 import type { Finding, MachineHealth, Part } from './model.ts';
-import { unbuiltReserves } from './reserve.ts';
+import { withoutKeepalived } from './reserve.ts';
 import type { Seen } from './seen.ts';
 import { VOLUMES_STEP } from './summaries.ts';
 import { count, listed, plain } from './words.ts';
@@ -31,15 +31,15 @@ function warningOfPart({ id, state, lines }: Part, machines: MachineHealth[], fa
   return [{ text, next, cure: isShared ? PAGES.address : PAGES.base }];
 }
 
-/** Machines that join by themselves don't run that chapter. */
+/** A reader can stop before that chapter, and the joins of earlier editions left it out. */
 function warningOfScaleOut(seen: Seen, machines: MachineHealth[]): Finding[] {
   const control = machines.filter(
     ({ roles, node, joining }) => roles.includes('control') && node && !joining,
   );
-  const lacks = unbuiltReserves(seen);
+  const lacks = withoutKeepalived(seen, control);
   if (control.length < 3 || lacks.length === 0 || !seen.workstation.built.has(VOLUMES_STEP)) return [];
-  const text = `The cluster still depends on its first machine: ${lacks.join('; ')}`;
-  return [{ text, next: 'Run `kfs run many-machines/scale-out`.', cure: PAGES.address }];
+  const text = `The API’s address can’t move to ${listed(lacks)}`;
+  return [{ text, next: 'Run `kfs run --from scale-nodes --to scale-blocklist`.', cure: PAGES.address }];
 }
 
 const warningOfNode = ({ name, state, joining, node }: MachineHealth): Finding[] =>

@@ -49,7 +49,7 @@ function answering(at: number): MachineSeen {
   const printed = at === 0 ? answer('ip.txt') + answer('metrics.txt') : at < 3 ? follower : '';
   return {
     since: NOW - 60_000,
-    pulse: fresh(parsePulse(printed)),
+    pulse: fresh(parsePulse(`keepalived\n${printed}`)),
     status: fresh(parseStatus({ output: answer('status.txt'), status: 0, timedOut: false })),
   };
 }

@@ -58,6 +58,8 @@ rounds() {
 rounds 1 > /dev/null
 `;
 
+const ADVICE = 'On your workstation, run: kfs health';
+
 const inCluster = (script: string) => onMachine(`${CLUSTER}\n${script}`, ENV);
 
 test('a fault causes one message and its end another, but a single failed round causes none', async () => {
@@ -70,6 +72,7 @@ rm disks; rounds 1; rounds 3; cat /var/lib/kfs-alerts/answer`);
     'lab/n2: BAD disks',
     'unwell',
     'BAD disks said',
+    ADVICE,
     '',
     'lab/n2: well again: disks',
     'well',
@@ -102,7 +105,7 @@ tomorrow; rounds 1
 echo 'NAMES=(n2 n3) ADDRESSES=(127.0.0.12 127.0.0.13)' > /run/etc/kfs/machines.env
 tomorrow; rounds 2
 echo unwell > 127.0.0.13; tomorrow; rounds 2; messages | jq -rs '.[-1].message'`);
-  assert.deepEqual(seen, ['', 'lab/n2: all is well', 'lab/n2: still not well', 'n3 is unwell']);
+  assert.deepEqual(seen, ['', 'lab/n2: all is well', 'lab/n2: still not well', 'n3 is unwell', ADVICE]);
 });
 
 test('an e-mail goes out over TLS, with a login as Windows saves it', async () => {
@@ -157,4 +160,42 @@ for status in 301 200; do
 done
 cat login`);
   assert.deepEqual(seen, ['failed', 'failed', ':tk_a']);
+});
+
+test("a standing warning of Ceph hides no dead disk, and a dead disk doesn't hide a second one", async () => {
+  const seen = await inCluster(`${steps('alerts-cluster-tests')}
+install -D /dev/null /run/etc/ceph/ceph.client.admin.keyring; stand_in ceph 'cat /run/test/health'
+echo 'NAMES=(n2)' > /run/etc/kfs/machines.env
+down() { jq -n '{ status: "HEALTH_WARN", checks: { SLOW: { summary: { message: "slow" } },
+  OSD_DOWN: { summary: { message: "down" }, detail: [{ message: $ARGS.positional[] }] } } } |
+  del(.checks[] | select(.detail == []))' --args "$@" > health; rounds 3; }
+down; down osd.1; down osd.1 osd.2; down; down osd.1`);
+  const FURTHER = 'lab/n2: a further fault: ceph';
+  assert.deepEqual(seen, ['lab/n2: BAD ceph', FURTHER, FURTHER, '', FURTHER]);
+});
+
+test("kfs-status names the pods that haven't been ready for 15 minutes, but not with --machine", async () => {
+  const ago = (minutes: number) => `${new Date(Date.now() - minutes * 60_000).toISOString().slice(0, 19)}Z`;
+  const pod = (name: string, phase: string, status?: string, minutes = 16) => ({
+    metadata: { namespace: 'home', name, creationTimestamp: ago(60) },
+    status: { phase, conditions: status && [{ type: 'Ready', status, lastTransitionTime: ago(minutes) }] },
+  });
+  const items = [
+    ...[pod('no-node', 'Pending'), pod('no-image', 'Pending', 'False'), pod('well', 'Running', 'True')],
+    ...[pod('restarting', 'Running', 'False', 2), pod('job', 'Succeeded', 'False')],
+  ];
+  const seen = await onMachine(
+    `${steps('base-status', 'alerts-cluster-tests')}
+rm /run/etc/kfs/status.d/*; echo 'echo own' > /run/etc/kfs/status.d/ceph.sh; echo API= > /run/etc/kfs/alerts.env
+install -D /dev/null /run/etc/kubernetes/pki/controller-manager.key; stand_in curl 'echo "$PODS"'
+kfs-status || echo failed; kfs-status --machine`,
+    { ...ENV, PODS: JSON.stringify({ items }) },
+  );
+  assert.deepEqual(seen, [
+    'ok   ceph         other machines test this',
+    'BAD  pods         in a crash loop: none; not ready for 15 minutes: home/no-node home/no-image',
+    'ok   quotas       shared claims that are nearly full: none',
+    'failed',
+    'ok   ceph         own',
+  ]);
 });

@@ -8,7 +8,7 @@ title: Kubernetes From Scratch
 # releases: https://HOST/PATH/releases
 # The steps that commands run: `kfs install` for a new machine's config, and `kfs plan remove`.
 # After the step `examples`, the runner skips all steps that are marked `example`.
-# After `rebuild`, it skips those, too, and the page of `seal`.
+# After `rebuild`, it skips those, too, and the page of `seal` unless `rekey` has run.
 # Once the reader has passed `volumes`, a join to three control machines runs the chapter of `reserves` up to that step.
 hooks:
   config: os-config
@@ -16,6 +16,7 @@ hooks:
   examples: proof-examples-remove
   rebuild: restore-blank
   seal: trust-backup
+  rekey: theft-forget
   volumes: storage-provisioner
   reserves: scale-blocklist
 # The steps that a command runs, in this order. One that isn't marked `asked` runs again wherever it has run before.
@@ -28,6 +29,15 @@ procedures:
     [restore-pods-stop, restore-volumes, restore-api-stop, restore-etcd-stop, restore-etcd-choose,
      restore-etcd-members, restore-etcd-start, restore-api-start, restore-nodes, node-planned, restore-kubelets,
      restore-ready]
+  # With `--new-keys`, these take the place of the two above.
+  rekey-begin: [restore-blank, theft-forget]
+  rekey:
+    [restore-pods-stop, restore-volumes, restore-api-stop, restore-etcd-stop, restore-etcd-choose,
+     restore-etcd-members, restore-etcd-start, theft-read-secrets, restore-api-start, theft-objects, restore-nodes,
+     node-planned, restore-kubelets, restore-ready, node-metrics, theft-write-secrets, control-keys, theft-old-key]
+  rekey-backups: [theft-passphrase, backup-secrets, backup-access]
+  replace-login-key:
+    [theft-login-create, theft-login-add, theft-login-switch, theft-login-only, os-reader-key, os-config, backup-keys]
   renew:
     [renew-issue, etcd-keys, base-services-ca, base-registry-keys, control-keys, node-keys, renew-kubelets,
      node-metrics, apps-certificate, apps-certificate-status, renew-in-use, backup-keys]
@@ -300,6 +310,9 @@ parts:
       - slug: parts
         title: Replacing parts
         ends: A new disk has taken the place of a dead one.
+      - slug: theft
+        title: After a theft
+        ends: You know what a thief has, and how to replace every key.
       - slug: shutdown
         title: Shutting down
         ends: All machines have switched themselves off in order, and are back.

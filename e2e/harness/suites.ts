@@ -13,6 +13,7 @@ import { pcSuite, workersSuite } from '../book/workers.ts';
 import { byHandSuite } from '../by-hand/suite.ts';
 import { killedSuite } from '../killed/suite.ts';
 import { applicationsSuite } from '../living/applications.ts';
+import { badDaysSuite } from '../living/bad-days.ts';
 import { restoredSuite } from '../living/restored.ts';
 import { rollingSuite } from '../living/rolling.ts';
 import { mistakesSuite } from '../mistakes/suite.ts';
@@ -159,6 +160,7 @@ export const SUITES: Suite[] = [
   killedSuite,
   agedSuite,
   restoredSuite,
+  badDaysSuite,
   rollingSuite,
   applicationsSuite,
   upgradedSuite,

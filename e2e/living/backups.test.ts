@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { proposePlan } from '../../lab/spec.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { builtFile } from '../../software/built-file.ts';
+import { DAMAGE } from './damage.ts';
 import { onMachine, steps } from './machine.ts';
 
 const TARGET = 'rest:http://127.0.0.1:8000/lab';
@@ -46,7 +47,7 @@ const ENV = {
 };
 
 const CLUSTER = String.raw`
-${steps('backup-restic', 'backup-tree', 'backup-unit', 'backup-status')}
+${steps('backup-restic', 'backup-tree', 'backup-check', 'backup-unit', 'backup-status', 'backup-unsaved')}
 sed -i 's/remote 45/remote "$(cat \/run\/test\/limit)"/' /usr/local/sbin/kfs-backup
 echo 120 > limit
 ln -s "$RESTIC" /usr/local/bin/restic
@@ -57,14 +58,17 @@ printf '\xef\xbb\xbfme:a:b c\r\n' > /run/etc/kfs/restic/login
 echo "me:{SHA}$(printf 'a:b c' | openssl sha1 -binary | base64)" > users
 echo monday | tee /var/lib/shared/{volumes/a/{day,'old/é *'},kfs/key} > images/volume.b
 
-stand_in ceph 'cd /run/test; case $3 in
-  set) printf %s "$5" > note ;;
-  dump) if test -e note; then jq -R "{\"kfs/backup\": .}" note; else echo {}; fi ;; esac'
+stand_in ceph 'cd /run/test; touch note damage; file=note; test "$4" = kfs/backup || file=damage; case $3 in
+  set | rm) printf %s "$5" > "$file" ;;
+  dump) jq -n --rawfile a note --rawfile b damage "{\"kfs/backup\": \$a, \"kfs/backup-damage\": \$b} | map_values(select(length > 0))" ;; esac'
+stand_in kube-apiserver 'echo Kubernetes v1.37.3'
+stand_in etcd 'echo etcd Version: 3.7.4'
 stand_in rbd 'cd /run/test/images; name() { basename "$1" @backup; }; case "$1 $2" in
   "ls block") ls ;;
   "ls --long") ls | jq -R "{image: .}" | jq -s . ;;
   "device list") echo [] ;;
   clone*) cp "$(name "$2")" "$(name "$3")" ;;
+  diff*) echo "[{\"length\": $(stat -c %s "$(name "$3")")}]" ;;
   export*) cp "$(name "$3")" "$4" ;;
   rm*) rm "$(name "$3")" ;; esac'
 stand_in mkdir '/bin/mkdir "$@"; [[ $1 != */.snap/* ]] || cp -a /var/lib/shared/* "$1"'
@@ -82,8 +86,9 @@ serve() {
 }
 hourly() { unshare --mount kfs-backup >&2 || true; }
 now() { touch /run/kfs-backup.now; hourly; }
-count() { kfs-restic snapshots --no-lock --json | jq length; }
-status() { if said=$(sh -eu /run/etc/kfs/status.d/backup.sh 2>&1); then echo "ok $said"; else echo "BAD $said"; fi; }
+count() { kfs-restic snapshots --no-lock --tag=cluster --json | jq length; }
+status() { if said=$(sh -eu /run/etc/kfs/status.d/backup.sh 2>&1); then echo "ok $said"; else echo "BAD $(tail -n 1 <<< "$said")"; fi; }
+newest() { kfs-restic snapshots --no-lock --tag=cluster --json | jq -r '.[-1].short_id'; }
 renote() { jq -cj "$1" note > note.new; mv note.new note; }
 serve
 kfs-restic init >&2
@@ -103,7 +108,7 @@ mkdir /var/lib/shared/backup; flock /var/lib/shared/backup/lock kfs-backup; coun
 hourly; count; status
 renote '.time = (now | floor)'; hourly; count
 renote '.time -= 86400'; hourly; count
-kfs-restic ls latest --json | jq -r 'select(.type == "file").path'
+kfs-restic ls --tag=cluster latest --json | jq -r 'select(.type == "file").path'
 ls images /var/lib/shared/.snap | xargs`);
   assert.deepEqual(seen, [
     'BAD there is no backup yet',
@@ -142,8 +147,8 @@ test('without etcd and the API, the volumes are still saved, and the status says
   const seen = await inCluster(`now
 touch down; echo tuesday > images/volume.b; echo older > /var/lib/etcd-snapshots/etcd-1.db
 now; status
-kfs-restic dump latest /block/volume.b; kfs-restic dump latest /etcd.db
-kfs-restic dump latest /claims.json | jq length`);
+kfs-restic dump --tag=cluster latest /block/volume.b; kfs-restic dump --tag=cluster latest /etcd.db
+kfs-restic dump --tag=cluster latest /claims.json | jq length`);
   assert.deepEqual(seen, [
     "BAD the last attempt failed: the backup lacks: today's state of etcd,today's list of claims (n1)",
     ...['tuesday', 'older', '4'],
@@ -195,15 +200,10 @@ refused restore claim files`);
 test('a restored volume has the modes of the old one, and a path that the backup lacks is refused', async () => {
   const seen = await inCluster(`${steps('restore-volume-command')}
 chmod 2750 /var/lib/shared/volumes/a; now; mkdir new
-kfs-restore-volume latest /shared/volumes/a "$PWD/new" Filesystem >&2
+kfs-restore-volume "$(newest)" /shared/volumes/a "$PWD/new" Filesystem >&2
 stat -c %a new; cat new/day
-kfs-restore-volume latest /shared/volumes/b "$PWD/new" Filesystem 2>&1 || echo refused`);
-  assert.deepEqual(seen, [
-    '2750',
-    'monday',
-    'the backup latest lacks /shared/volumes/b. Try an older one',
-    'refused',
-  ]);
+kfs-restore-volume "$(newest)" /shared/volumes/b "$PWD/new" Filesystem > said 2>&1 || { grep -o 'lacks.*' said; echo refused; }`);
+  assert.deepEqual(seen, ['2750', 'monday', 'lacks /shared/volumes/b. Try an older one', 'refused']);
 });
 
 test("a volume without a snapshot isn't shown as saved, and a link is named as one", async () => {
@@ -219,5 +219,66 @@ refused restore file home/files link`);
     'incomplete: it lacks home/raw',
     "the backup ID lacks home/raw, because its volume couldn't be read then",
     'link is in the backup as a symbolic link',
+  ]);
+});
+
+test('a backup without one file is marked in the repository, and no restore picks it by itself', async () => {
+  const seen = await inCluster(`now; chmod 0 /var/lib/shared/volumes/a/day
+rm /usr/local/bin/restic; stand_in restic 'exec setpriv --bounding-set=-all "$RESTIC" "$@"'
+now; status; rm note
+${WORKSTATION}
+kfs --json backup list | jq -c '[.[].complete, .[0].versions[]]'
+kfs backup claims | grep -e files -e raw
+refused restore claim home/files --dry-run
+refused --state new restore workstation target/lab --backup-passphrase-file=/run/etc/kfs/restic/passphrase
+rm target/lab/snapshots/"$(kfs --json backup list | jq -r '.[0].report')"*
+kfs --json backup list | jq '.[0].complete'`);
+  assert.deepEqual(seen, [
+    "BAD the last attempt failed: the backup lacks: files that couldn't be read (n1)",
+    '[true,false,"1.37.3","3.7.4"]',
+    'home/files  shared  8Mi   PARTLY',
+    'home/raw    block   8Mi   yes',
+    'the backup ID may lack files of home/files',
+    'the backup ID is incomplete: it lacks files of home/files',
+    'false',
+  ]);
+});
+
+test("damage blocks pruning until the page's repair and a full check, and each week reads the next part", async () => {
+  const seen = await inCluster(`${DAMAGE}
+echo TARGET=/run/test/target/lab >> /run/etc/kfs/backup.env
+rm /usr/local/bin/restic; stand_in restic 'echo "$*" >> /run/test/calls; exec "$RESTIC" "$@"'
+week() { : > calls; renote ".checked = 0 | $1"; now; grep -oE '^forget|[0-9]+/20' calls | xargs; }
+now; pack=$(damage target/lab monday)
+week ".part = $((0x$(cut -c -2 <<< "$pack") % 20))" | grep -c forget || true
+week . | grep -c forget || true
+status | cut -d , -f 1
+kfs-restic repair packs "$pack" >&2; now; kfs-restic repair snapshots --forget >&2
+status | cut -d , -f 1
+kfs-backup-check --read-data >&2; status
+week '.part = 19'; week .`);
+  const DAMAGED = 'BAD the repository is damaged';
+  assert.deepEqual(seen, ['0', '0', DAMAGED, DAMAGED, WELL, '20/20 forget', '1/20 forget']);
+});
+
+test('from a full target with a damaged file, a restore brings the others, names that one, and fails', async () => {
+  const seen = await inCluster(`${steps('restore-volume-command')}${DAMAGE}
+echo photo > /var/lib/shared/volumes/a/beach; now; damage target/lab photo >&2
+serve --max-size=1; mkdir new
+kfs-restore-volume "$(newest)" /shared/volumes/a "$PWD/new" Filesystem > said || echo $?
+grep ^lost said | cut -d : -f 2 | uniq; cat new/day; status | cut -d , -f 1`);
+  assert.deepEqual(seen, ['3', ' /shared/volumes/a/beach', 'monday', 'BAD the repository is damaged']);
+});
+
+test('a raw volume that would fill Ceph is left out, and an unsaved claim is a fault until it is excused', async () => {
+  const seen = await inCluster(`truncate --size=8T images/volume.b; now; status
+unsaved() { sh -eu /run/etc/kfs/cluster.d/unsaved.sh | tail -n 1; }
+unsaved; ls images
+CLAIMS=$(jq '.items[2].metadata.annotations["kfs/backup"] = "no"' <<< "$CLAIMS"); now; unsaved`);
+  assert.deepEqual(seen, [
+    'BAD the last attempt failed: the backup lacks: volume.b (n1)',
+    "claims that aren't in the backup: home/nas",
+    'volume.b',
+    "claims that aren't in the backup: none",
   ]);
 });

@@ -34,13 +34,13 @@ export const restoredSuite: Suite = {
   run: inBookLab('restored', (lab, context) => tryInOrder(TRIALS, lab, context)),
 };
 
-const repositoryOf = (paths: StatePaths): string => labRepository(paths, loadPlan(paths.plan))!;
+export const repositoryOf = (paths: StatePaths): string => labRepository(paths, loadPlan(paths.plan))!;
 
-async function takeBackup(household: Household): Promise<string[]> {
+export async function takeBackup(household: Household): Promise<string[]> {
   await household.begin();
   await household.kfs('lab', 'backups');
   await household.kfs('lab', 'alerts');
-  await household.steps('run', '--from', 'backup-cluster', '--to', 'backup-status', '--prove');
+  await household.steps('run', '--from', 'backup-cluster', '--to', 'backup-unsaved', '--prove');
   return lacking(await household.kfs('backup', 'claims'), /book\/data-ledger-0 +block .* yes/);
 }
 
@@ -57,7 +57,8 @@ async function rehearse(household: Household): Promise<string[]> {
   ];
 }
 
-async function restoreEverything(household: Household): Promise<string[]> {
+/** Leaves blank disks, and a state directory that comes from the backup. */
+export async function loseEverything(household: Household): Promise<void> {
   const { paths } = household.lab;
   const repository = repositoryOf(paths);
   const paper = mkdtempSync(join(tmpdir(), 'kfs-paper-'));
@@ -75,6 +76,10 @@ async function restoreEverything(household: Household): Promise<string[]> {
   } finally {
     rmSync(paper, { recursive: true });
   }
+}
+
+async function restoreEverything(household: Household): Promise<string[]> {
+  await loseEverything(household);
   await household.kfs('plan', 'add', '2');
   await household.kfs('lab', 'up', '--closed', '--no-power');
   const report = await household.steps('restore', 'everything');

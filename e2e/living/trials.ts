@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { execa } from 'execa';
 import type { BookLab, Ended } from '../book/book-lab.ts';
 import { inTurn, oneTest } from '../book/book-run.ts';
 import { holds } from '../book/trial.ts';
@@ -57,6 +58,18 @@ export class Household {
   /** What a program prints that the book has installed on the workstation. */
   async program(name: string, ...words: string[]): Promise<string> {
     return (await promisify(execFile)(join(this.lab.paths.bin, name), words)).stdout;
+  }
+
+  /** What a script prints in the reader's shell. There, `fails COMMAND` requires the command to fail. */
+  async shell(script: string): Promise<string> {
+    const text = `exec 2>&1; . "$0"; fails() { ! "$@"; }\n${script}`;
+    const { exitCode = 1, stdout } = await execa('bash', ['-ec', text, this.lab.paths.env], {
+      stdin: 'ignore',
+      stdout: ['pipe', { file: this.lab.log, append: true }],
+      cancelSignal: this.signal,
+      reject: false,
+    });
+    return succeeded({ status: exitCode, output: stdout });
   }
 
   /** What is wrong, once this command succeeds and nothing has changed, or the time is over. */

@@ -108,3 +108,12 @@ echo 'echo restic 0.14.0' | install -D /dev/stdin older/restic`);
   await assert.rejects(rehearse('wrong'), /the passphrase is wrong/);
   assert.match((await rehearse('backups')).stdout, /would rehearse/);
 });
+
+test("a backup of an earlier edition isn't called complete, and a newer book keeps a backup's versions", async () => {
+  const source = new BackupSource(restic, { repository: `${cwd}/disk/restic`, passphrase: 'nightly' });
+  assert.equal((await listBackups(source))[0]!.complete, null);
+  await shell('cd tree; restic --no-cache backup . --tag=cluster,kubernetes=1.35.1,edition=0.1.0+abc');
+  const { all } = await restore('later', 'backups', 'keys');
+  assert.match(all, /holds kubernetes at 1.35.1.*edition is 0.1.0\+abc/s);
+  assert.equal(loadPlan(join(cwd, 'later/cluster.yaml')).versions.kubernetes, '1.35.1');
+});

@@ -65,8 +65,13 @@ export const labTarget = (plan: Plan): string => KINDS.backups.prefix + urlOf(KI
 
 /** The directory with the backups, if the plan's target is the lab's own server. */
 export function labRepository(paths: StatePaths, plan: Plan): string | undefined {
-  if (!ofLab(plan) || plan.backup?.target !== labTarget(plan)) return undefined;
-  return join(new LabServer(new Lab(paths.lab).paths, 'backups').folder, 'data', plan.name);
+  const server = labTarget({ ...plan, name: '' });
+  if (!ofLab(plan) || !plan.backup?.target.startsWith(server)) return undefined;
+  return join(
+    new LabServer(new Lab(paths.lab).paths, 'backups').folder,
+    'data',
+    plan.backup.target.slice(server.length),
+  );
 }
 
 export async function setServer(
@@ -92,7 +97,9 @@ export async function setServer(
     await server.switchOn(keeperPid, { argv, address, port });
     if (!kind.named(plan)) setInPlan(paths.plan, [field[0]], { [field[1]]: value });
   }
-  const inPlan = kind.named(loadPlan(paths.plan)) === value;
+  const inPlan =
+    kind.named(loadPlan(paths.plan)) === value ||
+    (name === 'backups' && labRepository(paths, plan) !== undefined);
   return { state, folder: server.folder, field: field.join('.'), value, inPlan };
 }
 

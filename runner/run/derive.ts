@@ -72,8 +72,10 @@ export class Cells {
     const { book } = this.#sources;
     if (book.skips(step)) return ONLY_IN_LAB;
     if (step.example) return this.#whyNoExamples();
-    const { seal = '', rebuild } = book.manifest.hooks;
-    return step.page === book.step(seal)?.page && this.#ranAt(rebuild) >= 0 ? REBUILT : undefined;
+    const { seal = '', rebuild, rekey } = book.manifest.hooks;
+    return step.page === book.step(seal)?.page && this.#ranAt(rebuild) > this.#ranAt(rekey)
+      ? REBUILT
+      : undefined;
   }
 
   /** Of a rebuild, the step that removes them, and its alternative, the one that ran last counts. */

@@ -40,21 +40,37 @@ export function register(program: Command): void {
     .description('test the repository, and read a twentieth of its data back')
     .option('--all', 'read all data back')
     .option(...DRY_RUN)
-    .action((flags: { all?: boolean; dryRun?: boolean }, command: Command) =>
-      run(command, flags, restic('check', '--no-lock', flags.all ? '--read-data' : '--read-data-subset=5%'), {
-        what: "the repository hasn't passed the test",
-        next: "delete nothing on the target, and follow restic's advice above",
-      }),
-    );
+    .action(check);
+}
+
+async function check(flags: { all?: boolean; dryRun?: boolean }, command: Command): Promise<void> {
+  const option = flags.all ? '--read-data' : '--read-data-subset=5%';
+  // The machines of earlier editions lack the program that remembers damage.
+  const remembers = flags.dryRun || (await openSession(command).programs.has('kfs-backup-check'));
+  await run(
+    command,
+    flags,
+    remembers ? ['backup-machine', 'kfs-backup-check', option] : restic('check', '--no-lock', option),
+    {
+      what: "the repository hasn't passed the test",
+      next: 'delete nothing on the target, and see "A damaged repository" on the page "When a backup fails"',
+    },
+  );
 }
 
 async function list(command: Command): Promise<void> {
   const { context, programs } = openSession(command);
   const backups = await listBackups(programs);
-  const rows = backups.map(one => [one.id, timeOf(one), mebibytes(one.bytes), mebibytes(one.added)]);
+  const rows = backups.map(one => [
+    one.id,
+    timeOf(one),
+    mebibytes(one.bytes),
+    mebibytes(one.added),
+    one.complete === null ? 'unknown' : one.complete ? 'yes' : 'NO',
+  ]);
   const text =
     rows.length > 0
-      ? table([['ID', 'TIME', 'SIZE', 'NEW'], ...rows]).trimEnd()
+      ? table([['ID', 'TIME', 'SIZE', 'NEW', 'COMPLETE'], ...rows]).trimEnd()
       : 'there is no backup yet. Take one: kfs backup now';
   printResult(context, backups, text);
   if (backups.length > 0) await warnIfIncomplete(programs, backups.at(-1)!);
@@ -69,11 +85,12 @@ async function claims(command: Command, from: string | undefined): Promise<void>
       one.claim ?? `none (${one.volume})`,
       one.class || 'none',
       one.size,
-      one.saved ? 'yes' : 'NO',
+      one.saved ? 'yes' : one.partly ? 'PARTLY' : 'NO',
     ])
     .sort();
   const text = `${nameOf(backup)}\n${table([['CLAIM', 'CLASS', 'SIZE', 'SAVED'], ...rows]).trimEnd()}`;
   printResult(context, { backup, volumes }, text);
+  await warnIfIncomplete(programs, backup);
 }
 
 async function run(

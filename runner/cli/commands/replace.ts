@@ -1,4 +1,4 @@
-/** `kfs replace disk`: puts a new data disk in the place of a dead one. */
+/** `kfs replace`: a new data disk in the place of a dead one, or a new login key. */
 import type { Command } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
 import { loadPlan } from '../../plan/load.ts';
@@ -13,13 +13,29 @@ data disk of that machine that Ceph doesn't know, and leaves the others alone.
   kfs replace disk n2 --destroy n2`;
 
 export function register(program: Command): void {
-  const replace = program.command('replace').description('replace a broken part');
+  const replace = program.command('replace').description('replace a broken disk or a stolen login key');
   withProcedureOptions(replace.command('disk'))
     .description("give a machine's new data disk to Ceph, in place of a dead one")
     .argument('<machine>')
     .option('--destroy <machine>', 'allow the steps to erase the new disk in this machine')
     .addHelpText('after', HELP)
     .action(disk);
+  withProcedureOptions(replace.command('login-key'))
+    .description('give all machines a new key for your login, and remove all others')
+    .action(loginKey);
+}
+
+async function loginKey(flags: ProcedureFlags, command: Command): Promise<void> {
+  const context = globals(command);
+  if (loadPlan(context.paths.plan).ssh.key)
+    throw new KfsError('refused', "the plan names your own key, which kfs doesn't replace", {
+      next: 'replace it in ~/.ssh/authorized_keys on each machine, then run: kfs run os-reader-key os-config --force',
+    });
+  await runCommand(context, flags, {
+    name: 'replace-login-key',
+    what: 'the replacement',
+    done: 'only the new key opens the machines. Keep a copy elsewhere: kfs backup now, or kfs pki backup FILE',
+  });
 }
 
 async function disk(machine: string, flags: ProcedureFlags & { destroy?: string }, command: Command) {

@@ -1,11 +1,11 @@
 /** `kfs restore`: brings a file, a claim, etcd, or everything back from a backup. */
 import { type Command, InvalidArgumentError } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
-import { chooseBackup, findClaim } from '../../cluster/backup/catalog.ts';
+import { choiceBetween, chooseBackup, findClaim } from '../../cluster/backup/catalog.ts';
 import type { Command as Program } from '../../cluster/backup/programs.ts';
 import { planFileRestore, restoreFile } from '../../cluster/backup/restore-file.ts';
 import { printResult } from '../terminal/result.ts';
-import { DRY_RUN, FROM, nameOf, openSession } from './backup/session.ts';
+import { DRY_RUN, FROM, nameOf, openSession, warnIfIncomplete } from './backup/session.ts';
 import { registerEtcd } from './restore/etcd.ts';
 import { registerEverything } from './restore/everything.ts';
 import { registerRehearsal } from './restore/rehearsal.ts';
@@ -16,6 +16,9 @@ If a command is interrupted, run it again.
   kfs restore file photos/library 2026/beach.jpg
   kfs restore claim photos/library              as photos/library-restored
   kfs restore claim photos/library --replace    stop the application first`;
+
+/** The status of `restore-claim` after it has passed over damaged files. */
+const FILES_LOST = 3;
 
 interface Flags {
   from?: string;
@@ -66,6 +69,7 @@ async function file(name: string, path: string, flags: Flags & { to: string }, c
     path,
     flags.to,
   );
+  await warnIfIncomplete(programs, backup);
   if (!dryRun) await restoreFile(programs, plan);
   printResult(
     context,
@@ -78,7 +82,10 @@ async function claim(name: string, flags: Flags & { replace?: boolean; size?: st
   const { context, programs } = openSession(command);
   const { dryRun = false } = flags;
   const backup = await chooseBackup(programs, flags.from);
-  await findClaim(programs, backup, name);
+  const { partly } = await findClaim(programs, backup, name);
+  if (partly && flags.from === undefined)
+    throw await choiceBetween(programs, backup, `the backup ${backup.id} may lack files of ${name}`);
+  await warnIfIncomplete(programs, backup);
   const to = flags.replace ? name : `${name}-restored`;
   const program: Program = [
     'restore-claim',
@@ -91,7 +98,15 @@ async function claim(name: string, flags: Flags & { replace?: boolean; size?: st
   const failure = new KfsError('step-failed', `${name} isn't restored`, {
     next: `correct what the lines above say, then run the same command with --from ${backup.id}`,
   });
-  if (!dryRun) await programs.run(program, failure);
+  const loss = (files: string) =>
+    new KfsError('step-failed', `${name} is restored as ${to}, except for ${files}`, {
+      next: 'look for them in an older backup: kfs restore file --from ID',
+    });
+  if (!dryRun) {
+    await programs.run(program, status => (status === FILES_LOST ? loss('the lost files above') : failure));
+    const list = backup.report ? ` (backup-machine kfs-restic dump --no-lock ${backup.report} /lacks)` : '';
+    if (partly) throw loss(`the files that the backup lacks${list}`);
+  }
   const text = `${dryRun ? 'would restore' : 'restored'} ${name} as ${to} from ${nameOf(backup)}`;
   printResult(context, { dryRun, backup, claim: name, to }, text);
 }

@@ -14,12 +14,20 @@ export interface Backup {
   /** The size of all files, and how much of that was new to the repository. */
   bytes: number;
   added: number;
+  /** null for a backup of an earlier edition, which wrote no reports. */
+  complete: boolean | null;
+  /** The snapshot that says what it lacks. There is none if the backup was cut off, or has been repaired since. */
+  report?: string;
+  edition?: string;
+  versions: { kubernetes?: string | undefined; etcd?: string | undefined };
 }
 
 const snapshotSchema = z.object({
   id: z.string(),
   time: z.string(),
-  summary: z.object({ total_bytes_processed: z.number(), data_added: z.number() }),
+  tree: z.string().default(''),
+  tags: z.array(z.string()).default([]),
+  summary: z.object({ total_bytes_processed: z.number(), data_added: z.number() }).optional(),
 });
 
 const volumeSchema = z.object({
@@ -33,23 +41,34 @@ const volumeSchema = z.object({
   path: z.string().nullable(),
 });
 
-export type SavedVolume = z.infer<typeof volumeSchema>;
+/** `partly`: the backup has the volume, but isn't known to have all its files. Then it doesn't count as `saved`. */
+export const contentSchema = volumeSchema.extend({ saved: z.boolean(), partly: z.boolean() });
+
+export type SavedVolume = z.infer<typeof contentSchema>;
 
 /** As many characters as restic itself shows. */
 const ID_LENGTH = 8;
 
 /** The oldest comes first. */
 export async function listBackups(repository: Repository): Promise<Backup[]> {
-  const snapshots = JSON.parse(await repository.ask('snapshots', '--tag=cluster', '--json'));
-  return z
-    .array(snapshotSchema)
-    .parse(snapshots)
-    .map(({ id, time, summary }) => ({
-      id: id.slice(0, ID_LENGTH),
-      time: new Date(time).toISOString(),
-      bytes: summary.total_bytes_processed,
-      added: summary.data_added,
-    }))
+  const snapshots = z.array(snapshotSchema).parse(JSON.parse(await repository.ask('snapshots', '--json')));
+  return snapshots
+    .filter(({ tags }) => tags.includes('cluster'))
+    .map(({ id, time, tree, tags, summary }) => {
+      const tag = (name: string) => tags.map(one => one.match(`^${name}=([\\w.+-]+)$`)?.[1]).find(Boolean);
+      const report = snapshots.findLast(other => other.tags.includes(`tree=${tree}`));
+      const edition = tag('edition');
+      return {
+        id: id.slice(0, ID_LENGTH),
+        time: new Date(time).toISOString(),
+        bytes: summary?.total_bytes_processed ?? 0,
+        added: summary?.data_added ?? 0,
+        complete: tag('run') ? (report?.tags.includes('complete') ?? false) : null,
+        ...(report && { report: report.id.slice(0, ID_LENGTH) }),
+        ...(edition && { edition }),
+        versions: { kubernetes: tag('kubernetes'), etcd: tag('etcd') },
+      };
+    })
     .sort((a, b) => a.time.localeCompare(b.time));
 }
 
@@ -64,35 +83,47 @@ export async function chooseBackup(repository: Repository, id = 'latest'): Promi
   throw new KfsError('usage', `there is no backup ${id}`, { next: 'take an id from: kfs backup list' });
 }
 
-export async function volumesIn(repository: Repository, { id }: Backup): Promise<SavedVolume[]> {
-  return z.array(volumeSchema).parse(JSON.parse(await repository.ask('dump', id, '/claims.json')));
+/** The report's lines: first the missing parts, then restic's errors. Undefined if the report itself is missing. */
+async function lacksOf(repository: Repository, { complete, report }: Backup): Promise<string[] | undefined> {
+  if (complete !== false) return [];
+  return report ? (await repository.ask('dump', report, '/lacks')).split('\n') : undefined;
 }
 
 /** The list of claims is written before the volumes are read, so only the backup's own files say what was saved. */
-export async function contentsOf(
-  repository: Repository,
-  backup: Backup,
-): Promise<(SavedVolume & { saved: boolean })[]> {
-  const volumes = await volumesIn(repository, backup);
+export async function contentsOf(repository: Repository, backup: Backup): Promise<SavedVolume[]> {
+  const volumes = z
+    .array(volumeSchema)
+    .parse(JSON.parse(await repository.ask('dump', backup.id, '/claims.json')));
   const parents = new Set(volumes.flatMap(({ path }) => (path ? [posix.dirname(path)] : [])));
   const paths = parents.size > 0 ? (await repository.ask('ls', backup.id, ...parents)).split('\n') : [];
-  return volumes.map(volume => ({
-    ...volume,
-    saved: volume.path !== null && paths.includes(posix.resolve(volume.path)),
-  }));
+  const lacks = await lacksOf(repository, backup);
+  return volumes.map(volume => {
+    const path = volume.path && posix.resolve(volume.path);
+    if (!path || !paths.includes(path)) return { ...volume, saved: false, partly: false };
+    const partly = lacks?.some(line => [...'/: '].some(end => line.includes(path.slice(1) + end))) ?? true;
+    return { ...volume, saved: !partly, partly };
+  });
 }
 
-/** A sentence, if the backup lacks volumes that it should have, or if that can't be told. */
-export async function warningAbout(repository: Repository, backup: Backup): Promise<string | undefined> {
-  try {
-    const lacking = (await contentsOf(repository, backup)).filter(({ path, saved }) => path && !saved);
-    if (lacking.length === 0) return undefined;
-    const names = lacking.map(({ claim, volume }) => claim ?? volume).join(', ');
-    return `The backup ${backup.id} is incomplete: it lacks ${names}. To restore an older one, use --from.`;
-  } catch (error) {
-    if (!(error instanceof KfsError) || error.code !== 'step-failed') throw error;
-    return `The backup ${backup.id} may be incomplete: ${error.message}`;
-  }
+/** A sentence, if the backup lacks something that it should have. */
+export async function flawOf(repository: Repository, backup: Backup): Promise<string | undefined> {
+  if (backup.complete) return undefined;
+  const lacks = await lacksOf(repository, backup);
+  if (!lacks) return `the backup ${backup.id} counts as incomplete: it was cut off, or has been repaired`;
+  const claims = (await contentsOf(repository, backup))
+    .filter(({ path, saved }) => path && !saved)
+    .map(({ claim, volume, partly }) => `${partly ? 'files of ' : ''}${claim ?? volume}`);
+  const names = [...lacks.filter(line => line.startsWith("today's ")), ...claims].join(', ') || lacks[0];
+  return names && `the backup ${backup.id} is incomplete: it lacks ${names}`;
+}
+
+/** An incomplete backup has the newest data, and an older one has all of it. Only the reader can weigh that. */
+export async function choiceBetween(repository: Repository, backup: Backup, flaw: string): Promise<KfsError> {
+  const whole = (await listBackups(repository)).findLast(({ complete }) => complete);
+  const other = whole
+    ? `The newest complete one is ${whole.id}, of ${whole.time.slice(0, 10)}`
+    : 'None is known to be complete';
+  return new KfsError('refused', flaw, { next: `to use it anyway, add --from ${backup.id}. ${other}` });
 }
 
 export type SavedClaim = SavedVolume & { claim: string; path: string };
@@ -100,7 +131,7 @@ export type SavedClaim = SavedVolume & { claim: string; path: string };
 export async function findClaim(repository: Repository, backup: Backup, claim: string): Promise<SavedClaim> {
   const volumes = await contentsOf(repository, backup);
   const found = volumes.find(volume => volume.claim === claim);
-  if (found?.path && !found.saved)
+  if (found?.path && !found.saved && !found.partly)
     throw new KfsError(
       'step-failed',
       `the backup ${backup.id} lacks ${claim}, because its volume couldn't be read then`,

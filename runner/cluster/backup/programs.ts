@@ -14,6 +14,8 @@ const INSTALLED_BY = {
 
 export type Command = [program: keyof typeof INSTALLED_BY, ...words: string[]];
 
+type Failure = KfsError | ((status: number | undefined) => KfsError);
+
 export interface Output {
   /** Receives each line of both streams. */
   tell(line: string): void;
@@ -26,6 +28,10 @@ const NO_CONNECTION = 255;
 /** restic would try an unreachable target for a quarter of an hour. */
 export const QUESTION_LIMIT_S = 120;
 const TIMED_OUT = 124;
+
+/** Says what the command waits for, if an answer is slow. */
+export const tellIfSlow = (tell: (line: string) => void): Disposable =>
+  setTimeout(tell, 15_000, `waiting up to ${QUESTION_LIMIT_S} seconds for the backups' target`);
 
 export const restic = (...words: string[]): Command => ['backup-machine', 'kfs-restic', ...words];
 
@@ -54,8 +60,13 @@ export class BackupPrograms {
     });
   }
 
+  async has(program: string): Promise<boolean> {
+    const words = ['test', '-x', `/usr/local/sbin/${program}`];
+    return (await execa(this.locate(['backup-machine']), words, this.#options())).exitCode !== 1;
+  }
+
   /** Tells what the command prints. With `into`, its standard output goes to that file instead. */
-  async run(command: Command, failure: KfsError, into?: string): Promise<void> {
+  async run(command: Command, failure: Failure, into?: string): Promise<void> {
     const { tell } = this.#output;
     const told = function* (line: unknown) {
       tell(String(line));
@@ -72,6 +83,7 @@ export class BackupPrograms {
 
   /** What a quick command of restic prints. It takes no lock, so it also works while the target is full. */
   async ask(...words: string[]): Promise<string> {
+    using _slow = tellIfSlow(this.#output.tell);
     const command: Command = ['backup-machine', 'timeout', String(QUESTION_LIMIT_S), 'kfs-restic'];
     const ended = await execa(
       this.locate(command),
@@ -95,11 +107,12 @@ export class BackupPrograms {
     } as const;
   }
 
-  #assertSuccess(ended: { failed: boolean; exitCode?: number | undefined }, failure: KfsError): void {
+  #assertSuccess(ended: { failed: boolean; exitCode?: number | undefined }, failure: Failure): void {
     if (!ended.failed) return;
     if (this.#output.signal?.aborted)
       throw new KfsError('interrupted', 'you stopped the command', { next: 'to go on, run it again' });
-    if (ended.exitCode !== NO_CONNECTION) throw failure;
+    if (ended.exitCode !== NO_CONNECTION)
+      throw failure instanceof KfsError ? failure : failure(ended.exitCode);
     throw new KfsError('machine-unreachable', 'no machine that takes backups answers', {
       next: 'see which machines are up: kfs health',
     });

@@ -1,8 +1,8 @@
-/** An upgrade as a list of stages, so that a dry run shows exactly what a real one does. */
+/** An upgrade or a restore as a list of stages, so that a dry run shows exactly what a real one does. */
 import type { Obstacle } from '../../run/rounds.ts';
 import { obstacleIn } from '../../run/rounds.ts';
 import type { CellRef } from '../../run/subjects.ts';
-import { cellsLeft, type Operator, type Progress, runProcedure, runSteps } from '../procedure/run.ts';
+import { cellsLeft, type Operator, type Progress, runProcedure, runSteps } from './run.ts';
 
 export interface Stage {
   cells(): CellRef[];
@@ -26,9 +26,9 @@ export function cellStage(operator: Operator, all: CellRef[]): Stage {
 }
 
 /** Does something that isn't a step. */
-export const action = (act: () => void): Stage => ({
+export const action = (act: () => void | Promise<void>): Stage => ({
   cells: () => [],
-  run: async () => void act(),
+  run: async () => void (await act()),
 });
 
 /** Up to the first obstacle. */

@@ -8,7 +8,9 @@ import { Simulation } from '../../run/testing/simulation.ts';
 import { CHECKOUT } from '../../state.ts';
 import { unsaved } from '../procedure/run.ts';
 import { operatorOf } from '../procedure/testing/operator.ts';
-import { FILL, rebuild, rebuildCells } from './rebuild.ts';
+import { FILL, hasUsedOldKeys, rebuild as stageOf } from './rebuild.ts';
+
+const rebuild = (...given: Parameters<typeof stageOf>) => stageOf(...given).run();
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
 const manifest = await compileBook(CHECKOUT);
@@ -38,7 +40,8 @@ for (const plan of [planOf(ALL), planOf(ALL, ALL, ALL, ['node'])]) {
       .map(id => cluster.core.step(id))
       .filter(one => one.example || one.drill || one.lesson);
     assert.deepEqual(optional, []);
-    assert.deepEqual(rebuildCells(operator, progress), []);
+    assert.deepEqual(stageOf(operator, progress).cells(), []);
+    assert.ok(hasUsedOldKeys(operator, progress));
   });
 }
 
@@ -61,7 +64,7 @@ test('a rehearsal starts no timer for backups or alerts', async () => {
   const ran = stepsIn(operator.asked);
   assert.ok(ran.includes('restore-ready'));
   assert.deepEqual(
-    ran.filter(id => /^(backup-(unit|first|keys|software)|alerts-)/.test(id)),
+    ran.filter(id => /^(backup-(unit|timer|first|keys|software)|alerts-)/.test(id)),
     [],
   );
 });
@@ -87,4 +90,37 @@ test("afterwards, the examples and the keys' first backup are skipped, and a mac
   const grown = cluster.under(planOf(ALL, ALL, ALL, ['storage', 'node']));
   assert.equal(await grown.join(['n4']), undefined);
   assert.ok(grown.ran.includes('node-kubelet n4'));
+});
+
+test('with new keys, the root is put away, and no backup is taken before the target has changed', async () => {
+  const cluster = new Simulation(manifest, planOf(ALL, ALL, ALL));
+  const [operator, progress] = [operatorOf(cluster), unsaved(FILL)];
+  const changeTarget = async () => void operator.asked.push('target');
+  assert.equal(await rebuild(operator, progress, { changeTarget }), undefined);
+  assert.deepEqual([cluster.refusals, hasUsedOldKeys(operator, progress)], [[], false]);
+  const order = [
+    ...[
+      'restore-blank',
+      'theft-forget',
+      'trust-root',
+      'trust-root-offline',
+      'os-install',
+      'theft-read-secrets',
+    ],
+    ...[
+      'restore-api-start',
+      'theft-objects',
+      'restore-kubelets',
+      'theft-write-secrets',
+      'theft-old-key',
+      'target',
+    ],
+    ...['theft-passphrase', 'backup-repository', 'backup-timer'],
+  ];
+  assert.deepEqual([...new Set(stepsIn(operator.asked).filter(id => order.includes(id)))], order);
+  const { rekey, [FILL]: usual } = manifest.procedures!;
+  assert.deepEqual(
+    rekey!.filter(id => usual!.includes(id)),
+    usual,
+  );
 });

@@ -2,20 +2,12 @@
 import type { Manifest, Step } from '../../book/manifest.ts';
 import { findStep, stepById } from '../../book/order.ts';
 import { isComplete } from '../../events.ts';
-import { inRounds, type Obstacle } from '../../run/rounds.ts';
+import { inRounds } from '../../run/rounds.ts';
 import type { CellRef } from '../../run/subjects.ts';
-import {
-  cellsLeft,
-  type Operator,
-  type Progress,
-  partOf,
-  runProcedure,
-  runSteps,
-  stepsOf,
-} from '../procedure/run.ts';
+import { cellsLeft, type Operator, type Progress, partOf, runSteps, stepsOf } from '../procedure/run.ts';
+import { action, inOrder, procedureStage, type Stage } from '../procedure/stages.ts';
 
-/** The procedures before and after the installation. */
-const BEGIN = 'rebuild-begin';
+/** The name under which a restore notes its progress. */
 export const FILL = 'rebuild';
 
 /** Once the data is back, the installation's steps must not run again: they could undo the reader's own changes. */
@@ -24,45 +16,42 @@ const INSTALLED = 'installed';
 export interface RebuildOptions {
   /** A rehearsal takes no backups, and sends no alerts. */
   rehearsal?: boolean;
+  /** For a restore with new keys: writes the new target for backups into the plan. */
+  changeTarget?: (() => Promise<void>) | undefined;
 }
 
-/** Resolves with undefined when the cluster has its data. */
-export async function rebuild(
-  operator: Operator,
-  progress: Progress,
-  options: RebuildOptions = {},
-): Promise<Obstacle | undefined> {
-  const { before, after } = phasesOf(operator, options);
-  const install = (steps: Step[]) =>
-    inRounds(
-      operator.runner,
-      () => ({ cells: openCells(operator, steps) }),
-      cells => runSteps(operator, { what: [], cells }, 'run'),
-    );
-  if (!progress.has(INSTALLED)) {
-    const obstacle = (await runProcedure(operator, partOf(progress, BEGIN))) ?? (await install(before));
-    if (obstacle) return obstacle;
-    progress.add(INSTALLED);
-  }
-  return (await runProcedure(operator, progress)) ?? install(after);
+/** The whole restore in its order, for both the dry run and the real one. */
+export function rebuild(operator: Operator, progress: Progress, options: RebuildOptions = {}): Stage {
+  const { changeTarget } = options;
+  const { before, access, after } = phasesOf(operator, options);
+  const procedure = (name: string) => procedureStage(operator, partOf(progress, name));
+  const install = (steps: Step[]): Stage => ({
+    cells: () => openCells(operator, steps),
+    run: () =>
+      inRounds(
+        operator.runner,
+        () => ({ cells: openCells(operator, steps) }),
+        cells => runSteps(operator, { what: [], cells }, 'run'),
+      ),
+  });
+  const name = changeTarget ? 'rekey' : FILL;
+  const emptyCluster = [procedure(`${name}-begin`), install(before), action(() => progress.add(INSTALLED))];
+  return inOrder(
+    ...(progress.has(INSTALLED) ? [] : emptyCluster),
+    procedure(name),
+    ...(changeTarget ? [action(changeTarget), procedure('rekey-backups'), install(access)] : []),
+    install(after),
+  );
 }
 
-/** What `rebuild` would run, in order. */
-export function rebuildCells(operator: Pick<Operator, 'runner'>, progress: Progress): CellRef[] {
-  const { before, after } = phasesOf(operator, {});
-  return [
-    ...cellsLeft(operator, partOf(progress, BEGIN)),
-    ...(progress.has(INSTALLED) ? [] : openCells(operator, before)),
-    ...cellsLeft(operator, progress),
-    ...openCells(operator, after),
-  ];
-}
+export const hasUsedOldKeys = (operator: Operator, progress: Progress): boolean =>
+  cellsLeft(operator, partOf(progress, `${FILL}-begin`)).length === 0;
 
 /**
- * The part with the backups comes after the data, so that nothing saves the empty cluster. Only the steps that the
- * restore itself needs come before.
+ * The part with the backups comes after the data, so that nothing saves the empty cluster. Only the steps that give
+ * `access` to the repository come before.
  */
-function phasesOf(operator: Pick<Operator, 'runner'>, { rehearsal }: RebuildOptions) {
+function phasesOf(operator: Operator, { rehearsal, changeTarget }: RebuildOptions) {
   const manifest = operator.runner.manifest();
   const own = stepsOf(operator, FILL)
     .map(id => stepById(manifest, id))
@@ -70,8 +59,13 @@ function phasesOf(operator: Pick<Operator, 'runner'>, { rehearsal }: RebuildOpti
   const needed = neededBy(manifest, own);
   const bookPart = ({ chapter }: Step) => manifest.chapters.find(({ slug }) => slug === chapter)?.part;
   const isLater = (step: Step) => bookPart(step) === bookPart(own[0]!) && !needed.has(step);
-  const steps = manifest.steps.filter(step => isRequired(manifest, step));
-  return { before: steps.filter(step => !isLater(step)), after: rehearsal ? [] : steps.filter(isLater) };
+  const sealed = changeTarget ? undefined : findStep(manifest, manifest.hooks.seal ?? '')?.page;
+  const steps = manifest.steps.filter(step => isRequired(manifest, step) && step.page !== sealed);
+  return {
+    before: steps.filter(step => !isLater(step)),
+    access: steps.filter(step => needed.has(step)),
+    after: rehearsal ? [] : steps.filter(isLater),
+  };
 }
 
 /** The steps that `needs` names, with those above them in their chapters. */
@@ -83,12 +77,10 @@ function neededBy(manifest: Manifest, steps: Step[]): Set<Step> {
 }
 
 function isRequired(manifest: Manifest, step: Step): boolean {
-  const { examples = '', seal = '' } = manifest.hooks;
+  const { examples = '' } = manifest.hooks;
   const choosesExamples = step.either !== undefined && step.either === findStep(manifest, examples)?.either;
   const isOptional = step.drill || step.lesson || step.migrates || step.example || step.asked;
-  return (
-    !isOptional && !choosesExamples && step.kind !== 'show' && step.page !== findStep(manifest, seal)?.page
-  );
+  return !isOptional && !choosesExamples && step.kind !== 'show';
 }
 
 function openCells({ runner }: Pick<Operator, 'runner'>, steps: Step[]): CellRef[] {

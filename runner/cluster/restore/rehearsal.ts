@@ -22,8 +22,6 @@ export interface Rehearsal extends Filling {
 export interface Prepared {
   paths: StatePaths;
   progress: ProcedureProgress;
-  /** The backup's id in the lab's repository. */
-  id: string;
 }
 
 /** An interrupted rehearsal of the same backup goes on. Any other one is deleted. */
@@ -43,7 +41,7 @@ export async function prepareRehearsal(real: StatePaths, rehearsal: Rehearsal): 
   const { id } = await chooseBackup(copy);
   chooseForSteps(paths, id);
   await startRehearsalLab(paths, { ...rehearsal, bytes: backup.bytes });
-  return { paths, progress, id };
+  return { paths, progress };
 }
 
 /** Steps inherit the environment, in which the real cluster's `kubectl` and `backup-machine` may be on the PATH. */

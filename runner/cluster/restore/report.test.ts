@@ -29,11 +29,11 @@ const saved = (name: string, path: string | null) => ({
   path,
 });
 
-function report(items: object[], paths = ['/block/a']) {
+function report(items: object[], paths = ['/block/a'], lost: string[] = []) {
   const volumes = [saved('photos', '/block/a'), saved('nas', null)];
   return outcomesOf(JSON.stringify({ items: [claim('photos'), claim('nas'), ...items] }), {
-    volumes,
-    paths,
+    volumes: volumes.map(one => ({ ...one, saved: paths.includes(one.path ?? ''), partly: false })),
+    lost,
     since,
   });
 }
@@ -71,4 +71,13 @@ test('a workload that is missing comes with its reason', () => {
 test("a bound claim whose files the backup lacks isn't back, and fails the restore", () => {
   const outcomes = report([], []);
   assert.deepEqual([outcomes[0]?.back, hasAllData(outcomes)], [false, false]);
+});
+
+test('lost files are named with their claim or without one, and fail the restore', () => {
+  const [inside, outside] = ['/block/a/beach.jpg', '/block/ab/x'].map(file =>
+    report([], ['/block/a'], [file]),
+  );
+  assert.equal(inside![0]!.detail, 'files are lost: /beach.jpg');
+  assert.deepEqual([outside![0]!.back, outside!.at(-1)!.detail], [true, 'files are lost: /block/ab/x']);
+  assert.deepEqual([inside!, outside!].map(hasAllData), [false, false]);
 });

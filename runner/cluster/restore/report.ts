@@ -41,6 +41,8 @@ type ClusterObject = z.infer<typeof objectSchema>;
 export const KINDS = 'persistentvolumeclaims,pods,replicasets,deployments,statefulsets,daemonsets';
 const WORKLOADS = ['Deployment', 'StatefulSet', 'DaemonSet'];
 
+export const isWorkload = ({ kind }: { kind: string }): boolean => WORKLOADS.includes(kind);
+
 export interface Outcome {
   kind: string;
   /** `NAMESPACE/NAME` */
@@ -53,8 +55,8 @@ export interface Outcome {
 
 export interface Restored {
   volumes: SavedVolume[];
-  /** The paths that the backup really has. */
-  paths: string[];
+  /** The paths that the backup has, but that couldn't be copied. */
+  lost: string[];
   /** The time of the backup. Its etcd reports older containers as running until the kubelets correct it. */
   since: Date;
 }
@@ -73,18 +75,33 @@ export function outcomesOf(listing: string, restored: Restored): Outcome[] {
       : [],
   );
   const unsaved = claims.filter(claim => claim.unsaved).map(({ name }) => name);
+  const others = restored.lost.filter(file => !restored.volumes.some(one => one.claim && isIn(one, file)));
+  if (others.length > 0)
+    lost.push({ kind: 'files', name: 'of no claim', back: false, detail: lossInWords(others) });
   const workloads = items
-    .filter(({ kind }) => WORKLOADS.includes(kind))
+    .filter(isWorkload)
     .map(one => workloadOutcome(one, podsOf(one, items), unsaved, restored.since));
   return [...claims, ...lost, ...workloads];
 }
 
-function claimOutcome(claim: ClusterObject, { volumes, paths }: Restored): Outcome {
+const isIn = ({ path }: SavedVolume, file: string): boolean => `${file}/`.startsWith(`${path}/`);
+
+const lossInWords = (files: string[]): string =>
+  `files are lost: ${files.slice(0, 3).join(', ')}${files.length > 3 ? `, and ${files.length - 3} more` : ''}`;
+
+function claimOutcome(claim: ClusterObject, { volumes, lost }: Restored): Outcome {
   const [kind, name] = ['claim', nameOf(claim)];
   const saved = volumes.find(volume => volume.claim === name);
   if (!saved?.path) return { kind, name, back: false, detail: "it isn't in the backup", unsaved: true };
-  if (!paths.includes(saved.path))
-    return { kind, name, back: false, detail: 'the backup has failed to save it' };
+  if (!saved.saved)
+    return {
+      kind,
+      name,
+      back: false,
+      detail: `the backup has failed to save ${saved.partly ? 'all of ' : ''}it`,
+    };
+  const files = lost.filter(file => isIn(saved, file)).map(file => file.slice(saved.path!.length) || '/');
+  if (files.length > 0) return { kind, name, back: false, detail: lossInWords(files) };
   const back = claim.status.phase === 'Bound';
   return {
     kind,
@@ -135,4 +152,4 @@ const reasonsOf = ({ status }: ClusterObject): string[] => [
 
 /** False if the backup has data for a claim that doesn't have it now. */
 export const hasAllData = (outcomes: Outcome[]): boolean =>
-  outcomes.every(({ kind, back, unsaved }) => kind !== 'claim' || back || unsaved);
+  outcomes.every(one => isWorkload(one) || one.back || one.unsaved);

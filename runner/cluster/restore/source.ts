@@ -10,7 +10,7 @@ import { builtFile } from '../../../software/built-file.ts';
 import { labRepository } from '../../lab/servers.ts';
 import type { Plan } from '../../plan/plan.ts';
 import type { StatePaths } from '../../state.ts';
-import { QUESTION_LIMIT_S } from '../backup/programs.ts';
+import { QUESTION_LIMIT_S, tellIfSlow } from '../backup/programs.ts';
 
 export interface Access {
   /** As restic writes it. */
@@ -39,6 +39,7 @@ async function hostRestic(): Promise<string | undefined> {
 export class BackupSource {
   readonly #restic: string;
   readonly #access: Access;
+  readonly #report: Report | undefined;
   readonly #signal: AbortSignal | undefined;
 
   static async open(access: Access, report: Report, signal?: AbortSignal): Promise<BackupSource> {
@@ -48,17 +49,20 @@ export class BackupSource {
       (await hostRestic()) ?? (await builtFile('restic', 'restic', report)),
       access,
       signal,
+      report,
     );
   }
 
-  constructor(restic: string, access: Access, signal?: AbortSignal) {
+  constructor(restic: string, access: Access, signal?: AbortSignal, report?: Report) {
+    this.#report = report;
     this.#restic = restic;
     this.#access = access;
     this.#signal = signal;
   }
 
-  ask(...words: string[]): Promise<string> {
-    return this.#run(words, { timeout: QUESTION_LIMIT_S * 1000 });
+  async ask(...words: string[]): Promise<string> {
+    using _slow = tellIfSlow(text => this.#report?.({ phase: 'backups', text, done: 0, total: 1 }));
+    return await this.#run(words, { timeout: QUESTION_LIMIT_S * 1000 });
   }
 
   /** Writes one file of a snapshot. */

@@ -4,23 +4,19 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { KfsError } from '../../../base/errors.ts';
 import type { StatePaths } from '../../state.ts';
-import { chooseBackup, volumesIn } from '../backup/catalog.ts';
-import { BackupPrograms, type Output } from '../backup/programs.ts';
-import { KINDS, type Outcome, outcomesOf } from './report.ts';
+import type { Output } from '../backup/programs.ts';
+import { isWorkload, KINDS, type Outcome, outcomesOf, type Restored } from './report.ts';
 
 /** Longer than the kubelet's longest pause before it starts a container again. */
 const PATIENCE_MS = 330_000;
 const PAUSE_MS = 10_000;
 
 /** Resolves when all are back, or when no further one has come back for a while. */
-export async function awaitWorkloads(paths: StatePaths, id: string, output: Output): Promise<Outcome[]> {
-  const programs = new BackupPrograms(paths, output);
-  const backup = await chooseBackup(programs, id);
-  const restored = {
-    volumes: await volumesIn(programs, backup),
-    paths: (await programs.ask('ls', id, '/block', '/shared/volumes')).split('\n'),
-    since: new Date(backup.time),
-  };
+export async function awaitWorkloads(
+  paths: StatePaths,
+  restored: Restored,
+  output: Output,
+): Promise<Outcome[]> {
   let [fewest, deadline] = [Number.POSITIVE_INFINITY, performance.now() + PATIENCE_MS];
   for (; ; await sleep(PAUSE_MS)) {
     const words = ['get', KINDS, '--all-namespaces', '--output=json', '--request-timeout=1m'];
@@ -28,7 +24,7 @@ export async function awaitWorkloads(paths: StatePaths, id: string, output: Outp
     if (output.signal?.aborted)
       throw new KfsError('interrupted', 'you stopped the command', { next: 'for the report, run it again' });
     const outcomes = failed ? undefined : outcomesOf(stdout, restored);
-    const awaited = outcomes?.filter(({ kind, back, unsaved }) => kind !== 'claim' && !back && !unsaved);
+    const awaited = outcomes?.filter(one => isWorkload(one) && !one.back && !one.unsaved);
     if (outcomes && (awaited?.length === 0 || performance.now() > deadline)) return outcomes;
     if (performance.now() > deadline)
       throw new KfsError('step-failed', `the API doesn't answer: ${stderr}`, { next: 'kfs health' });

@@ -12,6 +12,7 @@ import type { Backup } from '../backup/catalog.ts';
 import { ProcedureProgress } from '../procedure/progress.ts';
 import { FILL } from './rebuild.ts';
 import type { BackupSource } from './source.ts';
+import { holdVersions } from './versions.ts';
 
 const SEALED_KEYS = '/shared/backup/keys.pem';
 
@@ -58,6 +59,7 @@ export async function fillWorkstation(paths: StatePaths, filling: Filling): Prom
     tell('restored the keys and the plan');
   }
   const hasSoftware = existsSync(join(paths.mirror, 'SHA256SUMS')) || (await fillMirror(paths, filling));
+  holdVersions(paths, backup, tell);
   progress.add(FILLED);
   return hasSoftware;
 }

@@ -1,8 +1,8 @@
 /** The order in which the machines try a new operating system. */
 import { stepById } from '../../book/order.ts';
 import { type Operator, stepsOf, unsaved } from '../procedure/run.ts';
+import { cellStage, inOrder, orElse, procedureStage, type Stage } from '../procedure/stages.ts';
 import type { Image, Root } from './roots.ts';
-import { cellStage, inOrder, orElse, procedureStage, type Stage } from './stages.ts';
 
 export interface OsUpgrade {
   image: Image;

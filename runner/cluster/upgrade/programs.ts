@@ -4,7 +4,7 @@ import { stepById } from '../../book/order.ts';
 import type { Cell } from '../../events.ts';
 import { keyOf } from '../../run/subjects.ts';
 import { type Operator, type Progress, partOf, stepsOf, unsaved } from '../procedure/run.ts';
-import { action, cellStage, inOrder, orElse, procedureStage, type Stage } from './stages.ts';
+import { action, cellStage, inOrder, orElse, procedureStage, type Stage } from '../procedure/stages.ts';
 import { type Change, minorsUp } from './versions.ts';
 import { buildVariable } from './work.ts';
 

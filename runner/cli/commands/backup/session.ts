@@ -1,6 +1,7 @@
 /** What `kfs backup` and `kfs restore` share. */
 import type { Command } from 'commander';
-import { type Backup, type Repository, warningAbout } from '../../../cluster/backup/catalog.ts';
+import { KfsError } from '../../../../base/errors.ts';
+import { type Backup, choiceBetween, flawOf, type Repository } from '../../../cluster/backup/catalog.ts';
 import { BackupPrograms } from '../../../cluster/backup/programs.ts';
 import { type Globals, globals } from '../../context.ts';
 import { interruptSignal } from '../../terminal/interruptible.ts';
@@ -20,7 +21,16 @@ export const timeOf = ({ time }: Backup): string => `${time.slice(0, 16).replace
 
 export const nameOf = (backup: Backup): string => `the backup ${backup.id} of ${timeOf(backup)}`;
 
-export async function warnIfIncomplete(repository: Repository, backup: Backup): Promise<void> {
-  const warning = await warningAbout(repository, backup);
-  if (warning) process.stderr.write(`${warning}\n`);
+/** With `mustChoose`, a backup that is known to be incomplete is refused instead. */
+export async function warnIfIncomplete(
+  repository: Repository,
+  backup: Backup,
+  mustChoose = false,
+): Promise<void> {
+  const flaw = await flawOf(repository, backup).catch((error: unknown) => {
+    if (!(error instanceof KfsError) || error.code !== 'step-failed') throw error;
+    process.stderr.write(`Warning: the backup ${backup.id} may be incomplete: ${error.message}\n`);
+  });
+  if (flaw && mustChoose) throw await choiceBetween(repository, backup, flaw);
+  if (flaw) process.stderr.write(`Warning: ${flaw}.\n`);
 }

@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { chooseBackup } from '../../../cluster/backup/catalog.ts';
 import { chooseForSteps } from '../../../cluster/restore/workstation.ts';
 import { globals } from '../../context.ts';
-import { openSession } from '../backup/session.ts';
+import { openSession, warnIfIncomplete } from '../backup/session.ts';
 import { type ProcedureFlags, runCommand, withProcedureOptions } from '../procedure/operate.ts';
 
 const HELP = `
@@ -17,8 +17,9 @@ export function registerEtcd(restore: Command): void {
     .addHelpText('after', HELP)
     .action(async (flags: ProcedureFlags & { from?: string }, command: Command) => {
       const context = globals(command);
-      const backup =
-        flags.from === undefined ? undefined : await chooseBackup(openSession(command).programs, flags.from);
+      const programs = flags.from === undefined ? undefined : openSession(command).programs;
+      const backup = programs && (await chooseBackup(programs, flags.from));
+      if (programs && backup) await warnIfIncomplete(programs, backup);
       await runCommand(context, flags, {
         name: 'restore-etcd',
         what: 'the restore',

@@ -1,9 +1,13 @@
 /** `kfs restore workstation` and `kfs restore everything`: from an empty computer and blank machines to a cluster. */
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { KfsError } from '../../../../base/errors.ts';
 import { chooseBackup } from '../../../cluster/backup/catalog.ts';
+import { BackupPrograms } from '../../../cluster/backup/programs.ts';
 import { ProcedureProgress } from '../../../cluster/procedure/progress.ts';
-import { FILL, rebuild, rebuildCells } from '../../../cluster/restore/rebuild.ts';
+import type { Operator } from '../../../cluster/procedure/run.ts';
+import { expectedOf } from '../../../cluster/restore/expected.ts';
+import { newTarget, notedTarget, noteTarget, useTarget } from '../../../cluster/restore/new-keys.ts';
+import { FILL, hasUsedOldKeys, rebuild } from '../../../cluster/restore/rebuild.ts';
 import { BackupSource, repositoryOf } from '../../../cluster/restore/source.ts';
 import { awaitWorkloads } from '../../../cluster/restore/watch.ts';
 import {
@@ -14,7 +18,7 @@ import {
 } from '../../../cluster/restore/workstation.ts';
 import { loadPlan } from '../../../plan/load.ts';
 import { ofLab } from '../../../plan/plan.ts';
-import { globals, teller } from '../../context.ts';
+import { type Globals, globals, teller } from '../../context.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
 import { printResult } from '../../terminal/result.ts';
 import { DRY_RUN, FROM, nameOf, warnIfIncomplete } from '../backup/session.ts';
@@ -56,6 +60,13 @@ export function registerEverything(restore: Command): void {
   withProcedureOptions(restore.command('everything'))
     .description('install blank machines, and give them the volumes and objects of that backup')
     .option('--destroy <machine...>', "allow the steps to erase these machines' disks (in the lab: always)")
+    .option('--new-keys', 'after a theft: replace every authority and key, and the repository for backups')
+    .addOption(
+      new Option(
+        '--new-target <target>',
+        "that repository (default: the plan's target, with today's date)",
+      ).implies({ newKeys: true }),
+    )
     .addHelpText('after', EVERYTHING_HELP)
     .action(everything);
 }
@@ -73,7 +84,7 @@ async function workstation(
   await interruptible(async signal => {
     const source = await BackupSource.open({ repository, passphrase }, reporter(context.json), signal);
     const backup = await chooseBackup(source, flags.from);
-    await warnIfIncomplete(source, backup);
+    await warnIfIncomplete(source, backup, flags.from === undefined);
     if (dryRun) return printResult(context, { dryRun, backup }, `would use ${nameOf(backup)}`);
     const ask = () => askFor('keys', flags.passphraseFile);
     const software = await fillWorkstation(context.paths, { source, backup, ask, tell: teller(context) });
@@ -86,7 +97,13 @@ async function workstation(
   });
 }
 
-async function everything(flags: ProcedureFlags & { destroy?: string[] }, command: Command): Promise<void> {
+interface Flags extends ProcedureFlags {
+  destroy?: string[];
+  newKeys?: boolean;
+  newTarget?: string;
+}
+
+async function everything(flags: Flags, command: Command): Promise<void> {
   const context = globals(command);
   const progress = new ProcedureProgress(context.paths, FILL);
   const id = progress.about;
@@ -94,8 +111,44 @@ async function everything(flags: ProcedureFlags & { destroy?: string[] }, comman
     throw new KfsError('refused', `no restore has begun in ${context.paths.root}`, {
       next: 'begin in a new state directory: kfs --state DIRECTORY restore workstation REPOSITORY',
     });
-  if (flags.dryRun)
-    return operate(context, flags, async one => printCells(context, rebuildCells(one, progress)));
+  const { paths } = context;
+  const tell = teller(context);
+  const target = flags.newKeys ? newTarget(paths, flags.newTarget) : notedTarget(paths);
+  const expected = () =>
+    interruptible(signal => expectedOf(paths, new BackupPrograms(paths, { tell, signal }), id));
+  const stageOf = (operator: Operator) => {
+    if (target === undefined) return rebuild(operator, progress);
+    if (hasUsedOldKeys(operator, progress))
+      throw new KfsError('refused', 'this restore has begun with the old keys', {
+        next: 'begin again in a new state directory, with blank machines',
+      });
+    return rebuild(operator, progress, {
+      changeTarget: () => expected().then(() => useTarget(paths, target)),
+    });
+  };
+  if (flags.dryRun) return operate(context, flags, async one => printCells(context, stageOf(one).cells()));
+  const destroy = await readyMachines(context, flags);
+  const obstacle = await operate(context, { ...flags, destroy }, operator => {
+    const stage = stageOf(operator);
+    chooseForSteps(paths, id);
+    noteTarget(paths, target);
+    return stage.run();
+  });
+  assertFinished(obstacle, 'the restore');
+  const restored = await expected();
+  const outcomes = await interruptible(signal => awaitWorkloads(paths, restored, { tell, signal }));
+  progress.finish();
+  noteTarget(paths, undefined);
+  chooseForSteps(paths, undefined);
+  printOutcomes(context, id, outcomes);
+  if (target)
+    tell(
+      `Backups now go to ${target}. Copy that and ${paths.pki}/restic/passphrase onto your paper. Then change the passwords in your Secrets.`,
+    );
+}
+
+/** Resolves with the machines whose disks may be erased, which must be all. */
+async function readyMachines(context: Globals, flags: Flags): Promise<string[]> {
   const plan = loadPlan(context.paths.plan);
   const destroy = plan.machines.map(({ name }) => name);
   if (ofLab(plan)) await readyLab(context);
@@ -107,12 +160,5 @@ async function everything(flags: ProcedureFlags & { destroy?: string[] }, comman
         next: `to allow that, add: --destroy ${destroy.join(' ')}`,
       },
     );
-  chooseForSteps(context.paths, id);
-  assertFinished(await operate(context, { ...flags, destroy }, one => rebuild(one, progress)), 'the restore');
-  const outcomes = await interruptible(signal =>
-    awaitWorkloads(context.paths, id, { tell: teller(context), signal }),
-  );
-  progress.finish();
-  chooseForSteps(context.paths, undefined);
-  printOutcomes(context, id, outcomes);
+  return destroy;
 }

@@ -1,6 +1,6 @@
 /** The report at the end of a restore or a rehearsal. */
 import { stripVTControlCharacters } from 'node:util';
-import { hasAllData, type Outcome } from '../../../cluster/restore/report.ts';
+import { hasAllData, isWorkload, type Outcome } from '../../../cluster/restore/report.ts';
 import type { Globals } from '../../context.ts';
 import { EXIT } from '../../exit.ts';
 import { table } from '../../terminal/table.ts';
@@ -15,7 +15,7 @@ export function printOutcomes(context: Globals, backup: string, outcomes: Outcom
   ]);
   const count = (some: Outcome[]) => `${some.filter(({ back }) => back).length} of ${some.length}`;
   const claims = count(outcomes.filter(({ kind }) => kind === 'claim'));
-  const workloads = count(outcomes.filter(({ kind }) => kind !== 'claim'));
+  const workloads = count(outcomes.filter(isWorkload));
   const summary = `${claims} claims and ${workloads} workloads are back from the backup ${backup}`;
   printLine(
     context,

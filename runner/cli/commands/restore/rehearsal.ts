@@ -1,6 +1,7 @@
 /** `kfs restore rehearsal`: turns a backup into a cluster in a closed lab, and reports what came back. */
 import type { Command } from 'commander';
 import { chooseBackup } from '../../../cluster/backup/catalog.ts';
+import { expectedOf } from '../../../cluster/restore/expected.ts';
 import { rebuild } from '../../../cluster/restore/rebuild.ts';
 import { forgetCluster, prepareRehearsal } from '../../../cluster/restore/rehearsal.ts';
 import { accessOf, BackupSource } from '../../../cluster/restore/source.ts';
@@ -51,16 +52,16 @@ async function rehearse(flags: Flags, command: Command): Promise<void> {
   if (mayAsk || flags.backupPassphraseFile !== undefined)
     access.passphrase = (await askFor('backups', flags.backupPassphraseFile)).trim();
   else tell("the backups' passphrase comes from the state directory, so its copy on your paper isn't tested");
-  const { backup, prepared } = await interruptible(async signal => {
+  const { source, backup, prepared } = await interruptible(async signal => {
     const source = await BackupSource.open(access, report, signal);
     const backup = await chooseBackup(source, flags.from);
     await warnIfIncomplete(source, backup);
-    if (flags.dryRun) return { backup };
+    if (flags.dryRun) return { source, backup };
     tell(`rehearsing ${nameOf(backup)} in ${real.paths.rehearsal}`);
     const ask = () => askFor('keys', flags.passphraseFile);
     const { memory, allMachines = false } = flags;
     const rehearsal = { source, backup, ask, tell, report, signal, memory, allMachines };
-    return { backup, prepared: await prepareRehearsal(real.paths, rehearsal) };
+    return { source, backup, prepared: await prepareRehearsal(real.paths, rehearsal) };
   });
   if (!prepared)
     return printResult(
@@ -69,16 +70,17 @@ async function rehearse(flags: Flags, command: Command): Promise<void> {
       `would rehearse ${nameOf(backup)} in ${real.paths.rehearsal}`,
     );
 
-  const { paths, progress, id } = prepared;
+  const { paths, progress } = prepared;
   forgetCluster(process.env, real.paths);
   const destroy = loadPlan(paths.plan).machines.map(({ name }) => name);
   const obstacle = await operate({ ...real, paths }, { ...flags, destroy }, operator =>
-    rebuild(operator, progress, { rehearsal: true }),
+    rebuild(operator, progress, { rehearsal: true }).run(),
   );
   const keeps = `The lab is still running. To end it: kfs --state ${paths.root} lab down`;
   if (obstacle) tell(keeps);
   assertFinished(obstacle, 'the rehearsal');
-  const outcomes = await interruptible(signal => awaitWorkloads(paths, id, { tell, signal }));
+  const expected = await expectedOf(paths, source, backup.id);
+  const outcomes = await interruptible(signal => awaitWorkloads(paths, expected, { tell, signal }));
   progress.finish();
   if (flags.keep) tell(keeps);
   else await discardRehearsal(paths);

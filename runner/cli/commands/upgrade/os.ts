@@ -3,6 +3,7 @@ import { KfsError } from '../../../../base/errors.ts';
 import { compileBook } from '../../../book/compile.ts';
 import { ProcedureProgress } from '../../../cluster/procedure/progress.ts';
 import { partOf } from '../../../cluster/procedure/run.ts';
+import { action, cellStage, inOrder, procedureStage } from '../../../cluster/procedure/stages.ts';
 import { isDue, upgradeOs } from '../../../cluster/upgrade/os.ts';
 import {
   assertDecided,
@@ -14,7 +15,6 @@ import {
   type Root,
   readImage,
 } from '../../../cluster/upgrade/roots.ts';
-import { action, cellStage, inOrder, procedureStage } from '../../../cluster/upgrade/stages.ts';
 import { readLastUpgrade } from '../../../cluster/upgrade/way-back.ts';
 import { copiesOf, workOf } from '../../../cluster/upgrade/work.ts';
 import { machineNamed } from '../../../machine/named.ts';

@@ -1,5 +1,5 @@
 /** What both kinds of upgrade print before their first step. */
-import type { Stage } from '../../../cluster/upgrade/stages.ts';
+import type { Stage } from '../../../cluster/procedure/stages.ts';
 import type { Globals } from '../../context.ts';
 import { printResult } from '../../terminal/result.ts';
 import { table } from '../../terminal/table.ts';

@@ -1,0 +1,112 @@
+/** Slow: backups, restores, and alerts while something is broken, with real restic and Ceph on one machine. */
+
+import { inBookLab } from '../book/book-lab.ts';
+import type { Suite } from '../harness/suite.ts';
+import { DAMAGE } from './damage.ts';
+import { repositoryOf, takeBackup } from './restored.ts';
+import { replaceAllKeys, replaceLoginKey } from './theft.ts';
+import { type Household, lacking, type Trials, tryInOrder } from './trials.ts';
+
+export const TRIALS: Trials = {
+  'one machine takes a backup': takeBackup,
+  'a pod finds no node, and a claim of 4 TiB leaves nothing behind': largeClaim,
+  "a volume that can't be read is marked in the repository": unreadableVolume,
+  'a claim comes back from a full target': fullTarget,
+  'a damaged pack costs one file, and stays reported': damagedPack,
+  'a read-only volume and the waiting pod cause one message each': messages,
+  'the old login key opens nothing': replaceLoginKey,
+  'after a restore with new keys, no old key opens anything': replaceAllKeys,
+};
+
+export const badDaysSuite: Suite = {
+  name: 'bad-days',
+  scope: 'full',
+  minutes: 80,
+  about: 'an unreadable volume, a full target, a damaged pack, a pod that waits, and a restore with new keys',
+  run: inBookLab('bad-days', (lab, context) => tryInOrder(TRIALS, lab, context)),
+};
+
+const LEDGER = `image=$(kubectl get pv -o json | jq -r '.items[].spec | select(.claimRef.name == "data-ledger-0").csi.volumeHandle // empty')`;
+
+async function largeClaim(household: Household): Promise<string[]> {
+  await household.steps('run', '--from', 'restore-claims', '--to', 'restore-claim-command');
+  await household.steps('run', '--from', 'alerts-access', '--to', 'alerts-await');
+  const said = await household.shell(`kubectl apply -n book -f - <<EOF
+---
+{ apiVersion: v1, kind: Pod, metadata: { name: waiting }, spec: { nodeSelector: { no-such: label },
+  securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } },
+  containers: [{ name: a, image: "registry.$KFS_DOMAIN:5000/pause:1.0.0",
+    securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } } }] } }
+EOF
+backup-machine bash -ec '. /usr/local/lib/kfs/backup-tree.bash
+  exec 9>> "$WORK/lock"; flock 9
+  rbd create block/volume.large --size=4T --image-feature=layering,deep-flatten
+  clone_image volume.large; remove_tree
+  echo "left: [$(rbd ls block | grep backup; rbd snap ls --all block/volume.large)] after $SECONDS s"
+  rbd trash move block/volume.large --expires-at="1 year"'`);
+  return lacking(said, /left: \[\]/);
+}
+
+async function unreadableVolume(household: Household): Promise<string[]> {
+  const said = await household.shell(`${LEDGER}
+backup-machine rbd snap limit set --limit 0 "block/$image"
+fails kfs backup now
+backup-machine rbd snap limit clear "block/$image"
+kfs backup list; kfs backup claims
+fails kfs restore claim book/data-ledger-0 --dry-run
+fails kfs --state "$KFS_STATE/none" restore workstation '${repositoryOf(household.lab.paths)}' \\
+  --dry-run --backup-passphrase-file="$KFS_PKI/restic/passphrase"
+kfs backup now`);
+  return lacking(
+    said,
+    /MiB +NO/,
+    /data-ledger-0 +block .* NO/,
+    /couldn't be read then/,
+    /newest complete one is/,
+  );
+}
+
+async function fullTarget(household: Household): Promise<string[]> {
+  const said = await household.shell(`kfs lab backups full
+kfs restore claim book/data-ledger-0
+kfs lab backups on
+kubectl delete pvc -n book data-ledger-0-restored`);
+  return lacking(said, /restored book\/data-ledger-0 as/);
+}
+
+/** The damage stays for the last trial. */
+async function damagedPack(household: Household): Promise<string[]> {
+  const said = await household.shell(`${DAMAGE}
+kfs-restic() { backup-machine kfs-restic "$@" < /dev/null; }
+kubectl exec -n book deployment/writer -- sh -c 'echo a photo > /desk/photo; sync'
+kfs backup now
+damage '${repositoryOf(household.lab.paths)}' 'a photo'
+fails kfs backup check --all
+kfs backup now
+fails kfs health
+fails kfs restore claim book/desk
+backup-machine sh -c 'cat /var/lib/shared/volumes/*restore-*/mine'
+kubectl delete pvc -n book desk-restored`);
+  return lacking(
+    said,
+    /backup fails: the repository is damaged/,
+    /lost: \S+\/photo/,
+    /except for/,
+    /kept from the first/,
+  );
+}
+
+async function messages(household: Household): Promise<string[]> {
+  const said = await household.shell(`${LEDGER}
+device=$(backup-machine rbd device list | awk -v image="$image" '$0 ~ " " image { print $NF }')
+backup-machine sh -c "echo drill > /sys/fs/ext4/$(basename "$device")/trigger_fs_error"
+await-alerts 0 BAD volumes
+kubectl scale -n book statefulset/ledger --replicas=0
+await-alerts 0 well volumes
+kubectl scale -n book statefulset/ledger --replicas=1
+timeout 20m sh -c 'until kfs lab messages | grep book/waiting; do sleep 15; done'
+await-alerts 0 BAD pods
+fails kfs health
+kubectl delete pod -n book waiting`);
+  return lacking(said, /pods fails: .*not ready for 15 minutes: book\/waiting/);
+}

@@ -1,0 +1,40 @@
+/** Lets a newer edition of the book restore a backup with the Kubernetes and the etcd that wrote it. */
+import { globSync } from 'node:fs';
+import { join } from 'node:path';
+import { planDigest, savePlan } from '../../plan/edit.ts';
+import { parsePlan, readPlanText } from '../../plan/load.ts';
+import { VERSIONS } from '../../plan/versions.ts';
+import type { StatePaths } from '../../state.ts';
+import type { Backup } from '../backup/catalog.ts';
+import { minorsUp } from '../upgrade/versions.ts';
+import { planWith } from '../upgrade/way-back.ts';
+
+/** Writes the backup's versions into the plan, where they differ. */
+export function holdVersions(paths: StatePaths, backup: Backup, tell: (line: string) => void): void {
+  for (const component of ['kubernetes', 'etcd'] as const) {
+    const text = readPlanText(paths.plan);
+    const { plan } = parsePlan(text, paths.plan);
+    const version = backup.versions[component] ?? onlyVersionIn(join(paths.mirror, component));
+    if (!version || !plan) {
+      tell(
+        `check that \`kfs plan show\` has the version of ${component} that the cluster had: ${version ?? 'unknown'}`,
+      );
+      continue;
+    }
+    if (plan.versions[component] === version) continue;
+    savePlan(paths.plan, planWith(text, { [component]: version }, paths.plan).text, planDigest(text));
+    tell(
+      `the plan holds ${component} at ${version}, as in the backup. After the restore, delete that line, and run: kfs upgrade`,
+    );
+    if (Math.abs(minorsUp({ from: version, to: VERSIONS[component] })) > 1)
+      tell(
+        `this book is for ${component} ${VERSIONS[component]}, so its steps may fail. The backup's edition is ${backup.edition ?? 'unknown'}`,
+      );
+  }
+}
+
+/** The backups of earlier editions name no versions, but have their software. */
+function onlyVersionIn(folder: string): string | undefined {
+  const versions = globSync('[0-9]*', { cwd: folder });
+  return versions.length === 1 ? versions[0] : undefined;
+}

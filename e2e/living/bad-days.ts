@@ -47,11 +47,14 @@ backup-machine bash -ec '. /usr/local/lib/kfs/backup-tree.bash
   return lacking(said, /left: \[\]/);
 }
 
+/** Ceph doesn't apply its limit to an image without snapshots. */
 async function unreadableVolume(household: Household): Promise<string[]> {
   const said = await household.shell(`${LEDGER}
-backup-machine rbd snap limit set --limit 0 "block/$image"
+backup-machine rbd snap create "block/$image@first"
+backup-machine rbd snap limit set --limit 1 "block/$image"
 fails kfs backup now
 backup-machine rbd snap limit clear "block/$image"
+backup-machine rbd snap rm "block/$image@first"
 kfs backup list; kfs backup claims
 fails kfs restore claim book/data-ledger-0 --dry-run
 fails kfs --state "$KFS_STATE/none" restore workstation '${repositoryOf(household.lab.paths)}' \\

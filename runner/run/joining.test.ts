@@ -138,16 +138,22 @@ test('a new machine with the name of one that was taken out is as new to the oth
     assert.ok(cells.includes(cell), cell);
 });
 
-test('machines that join the first one get what only new machines need, and nothing of the chapters after that', async () => {
+test('machines that join the first one get what new machines and the reserves need, and nothing else', async () => {
   const manifest = await compileBook(CHECKOUT);
   const at = cluster(manifest, testPlan(ALL), testPlan(ALL, ALL, ALL));
   const cells = told(joining(at, ['n2', 'n3']).cells);
   for (const step of ['etcd-join', 'ceph-admin-key', 'ceph-monitor-join'])
     assert.ok(cells.includes(`${step} n3`), step);
   for (const cell of ['scale-etcd-first n1', 'scale-api-first n2']) assert.ok(cells.includes(cell), cell);
+  const ofChapters = (pattern: RegExp) =>
+    cells.filter(cell => pattern.test(at.book.step(cell.split(' ')[0]!)!.chapter));
+  assert.equal(ofChapters(/^many-machines\//).at(-1), `${manifest.hooks.reserves} n1`);
   // The shutdown works with one machine, too, so this reader has it.
-  const later = cells.filter(cell => !at.book.step(cell.split(' ')[0]!)!.chapter.startsWith('one-machine/'));
-  assert.deepEqual(later, ['shutdown-unit n1', 'shutdown-unit n2', 'shutdown-unit n3']);
+  assert.deepEqual(ofChapters(/^(?!one-machine\/|many-machines\/scale-out$)/), [
+    'shutdown-unit n1',
+    'shutdown-unit n2',
+    'shutdown-unit n3',
+  ]);
 });
 
 const BOOK = testBook({

@@ -15,6 +15,7 @@ test('black-box: a script that the book does not show', () => {
     ['/opt/kfs/join.py', '1:1 the step runs /opt/kfs/join.py'],
     ['"$KFS_BOOK/tools/x"', '1:1 the step runs $KFS_BOOK/tools/x'],
     ['sudo bash /root/x', '1:1 the step runs /root/x'],
+    ['bash -O extglob -eo pipefail x', '1:1 the step runs x'],
     ['. ./lib', '1:1 the step runs ./lib'],
     ['python3 x', '1:1 the step runs x'],
     ['curl https://get.example.com | sudo sh', '1:1 the step runs what it fetches from the network'],

@@ -76,7 +76,9 @@ function scriptOperand({ name, args }: Program): string | undefined {
     args.some(word => /^-([a-z]*c|e|m|-version|-eval)$/.test(word.value))
   )
     return undefined;
-  return operands(args)[0]?.value;
+  const isOptionName = (index: number) =>
+    SHELLS.includes(name) && /^[-+][a-z]*[oO]$/.test(args[index - 1]?.value ?? '');
+  return operands(args.filter((_, index) => !isOptionName(index)))[0]?.value;
 }
 
 function isOnPage(path: string, { parsed }: CompiledChapter): boolean {

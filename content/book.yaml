@@ -1,5 +1,5 @@
-# The book's outline: parts and chapters in reading order. `file` names content/docs/<part>/<file>.mdx;
-# a chapter whose file does not exist is shown in the outline as not written yet, and nowhere else.
+# The book's outline: parts and chapters in reading order. A page's file is content/docs/PART/SLUG.mdx.
+# A chapter whose file doesn't exist is shown in the outline as not written yet, and nowhere else.
 # `ends` says what holds when the chapter is done; the outline page shows it.
 title: Kubernetes From Scratch
 # Where the book is published, for the clone command and the edit links. Without it, the site offers an archive.

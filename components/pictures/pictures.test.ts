@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { describe, it } from 'node:test';
+import { readOutline } from '../../runner/book/compile.ts';
 import { recordSchema } from '../../runner/publish/record-file.ts';
 import { pieces } from '../site/pieces.ts';
 import { fill } from './recorded.ts';
@@ -11,8 +12,9 @@ import type { Sequence } from './sequence.ts';
 const content = resolve(import.meta.dirname, '../../content');
 const read = (page: string) => readFileSync(join(content, 'docs', page), 'utf8');
 const pages = globSync('**/*.mdx', { cwd: join(content, 'docs') });
-/** `08-node.mdx` and `081-node-joining.mdx` belong to one chapter. */
-const chapterOf = (page: string) => page.replace(/(\d\d)[^/]*$/, '$1');
+const { outline } = await readOutline(dirname(content));
+const chapterOf = (page: string) =>
+  outline.parts.flatMap(part => part.chapters).find(one => [one, ...one.pages].some(({ file }) => file === page));
 
 const { steps } = recordSchema.parse(JSON.parse(readFileSync(join(content, 'record.json'), 'utf8')));
 const printed = Object.fromEntries(Object.entries(steps).map(([id, { output = '' }]) => [id, output]));

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CHECKOUT } from '../../runner/state.ts';
 
-const PAGE = 'content/docs/before/022-by-hand.mdx';
+const PAGE = 'content/docs/before/by-hand.mdx';
 
 /** With the machine's name in place of the page's example. */
 export function commands(title: string, machine = 'n1'): string {

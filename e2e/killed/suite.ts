@@ -3,11 +3,9 @@
  * runner is killed, or its ssh connection, or the machine loses its power; then the same chapter is run again.
  */
 import { randomInt } from 'node:crypto';
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { duration } from '../../base/duration.ts';
-import { compileBook } from '../../runner/book/compile.ts';
+import { compileBook, readOutline } from '../../runner/book/compile.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { type BookLab, inBookLab } from '../book/book-lab.ts';
@@ -26,11 +24,9 @@ const PLACE_LIMIT_MINUTES = 12;
 /** Most steps are shorter. */
 const LONG_STEP_MS = 4000;
 const SAVE = 'begin';
-/** From the names of their files, because compiling the book would delay every `kfs test`. */
-const CHAPTERS = readdirSync(join(CHECKOUT, 'content', 'docs', PART)).flatMap(file => {
-  const slug = /^\d\d-(.*)\.mdx$/.exec(file)?.[1];
-  return slug ? [`${PART}/${slug}`] : [];
-});
+/** From the outline, because compiling the book would delay every `kfs test`. */
+const { outline } = await readOutline(CHECKOUT);
+const CHAPTERS = outline.parts.find(({ slug }) => slug === PART)!.chapters.map(({ slug }) => slug);
 
 const say = (text: string): void => void process.stdout.write(`${text}\n`);
 

@@ -47,7 +47,7 @@ const AGAIN: Record<string, string[]> = {
 
 let book: Manifest;
 before(async () => {
-  book = await compileBook(join(CHECKOUT, 'content/docs'));
+  book = await compileBook(CHECKOUT);
 });
 
 /** A cluster on which all was done with the first build of everything. */

@@ -37,7 +37,7 @@ export class Programs {
   }
 
   hasStatus(): void {
-    const page = readFileSync(join(CHECKOUT, 'content/docs/one-machine/053-base-snapshots.mdx'), 'utf8');
+    const page = readFileSync(join(CHECKOUT, 'content/docs/one-machine/base-snapshots.mdx'), 'utf8');
     const script = /\/usr\/local\/sbin\/kfs-status <<'EOF'\n(.*?)^EOF$/ms.exec(page)![1]!;
     mkdirSync(join(this.#dir, 'status.d'), { recursive: true });
     for (const [, name, text] of answer('status.txt').matchAll(/^ok +(\S+) +(.*)$/gm))

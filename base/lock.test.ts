@@ -34,3 +34,9 @@ test('tasks of one process take turns, also after one has failed', async () => {
   await Promise.allSettled([1, 2, 3, 4].map(() => withLock(join(dir, 'turns.lock'), increment)));
   assert.equal(count, 4);
 });
+
+test('a signal ends the wait for a lock', async () => {
+  const file = join(dir, 'awaited');
+  const wait = () => withLock(file, () => assert.fail('it is held'), 60_000, AbortSignal.timeout(20));
+  await withLock(file, () => assert.rejects(wait, { name: 'AbortError' }));
+});

@@ -43,11 +43,17 @@ export function tryLock(file: string): Lock | undefined {
   }
 }
 
-/** Waits for the lock, and holds it until `work` has settled. */
-export async function withLock<T>(file: string, work: () => T | Promise<T>, waitMs = WAIT_MS): Promise<T> {
+/** Waits for the lock, and holds it until `work` has settled. The signal ends only the wait. */
+export async function withLock<T>(
+  file: string,
+  work: () => T | Promise<T>,
+  waitMs = WAIT_MS,
+  signal?: AbortSignal,
+): Promise<T> {
+  signal?.throwIfAborted();
   const nextPause = pauses(file, waitMs);
   let lock = tryLock(file);
-  for (; !lock; lock = tryLock(file)) await sleep(nextPause());
+  for (; !lock; lock = tryLock(file)) await sleep(nextPause(), undefined, signal && { signal });
   try {
     return await work();
   } finally {

@@ -31,7 +31,7 @@ export interface CountedChapter {
 }
 export type CellsOf = (step: string) => Cell[];
 
-export interface Progress {
+export interface Tally {
   total: number;
   done: number;
   /** Was done, and needs another look: stale or drifted. */
@@ -42,7 +42,7 @@ export interface Progress {
 
 /** What counts once: a step, or a group of alternatives, on one subject. */
 interface Unit {
-  state: Exclude<keyof Progress, 'total'> | 'todo';
+  state: Exclude<keyof Tally, 'total'> | 'todo';
   members: { step: CountedStep; cell: Cell }[];
 }
 
@@ -74,15 +74,15 @@ function stateOf(members: Unit['members']): Unit['state'] {
 }
 
 /** Each step counts once for each of its subjects. Of alternatives one is enough, so a group counts once. */
-export function progressOf(steps: CountedStep[], cellsOf: CellsOf): Progress {
+export function progressOf(steps: CountedStep[], cellsOf: CellsOf): Tally {
   const units = unitsOf(steps, cellsOf);
-  const progress: Progress = { total: units.length, done: 0, worn: 0, failed: 0, running: 0 };
+  const progress: Tally = { total: units.length, done: 0, worn: 0, failed: 0, running: 0 };
   for (const { state } of units) if (state !== 'todo') progress[state]++;
   return progress;
 }
 
 /** `5 of 12 proven, 1 failed`: for a line, a title, a screen reader. */
-export function progressWords({ total, done, worn, failed, running }: Progress): string {
+export function progressWords({ total, done, worn, failed, running }: Tally): string {
   if (total === 0) return 'nothing to run';
   const more = [
     running > 0 && `${running} running`,
@@ -118,7 +118,7 @@ export interface ChapterStanding {
   title: string;
   /** `absent`: the plan gives it nothing to do, or there is no plan. */
   state: 'absent' | 'todo' | 'begun' | 'running' | 'failed' | 'worn' | 'done';
-  progress: Progress;
+  progress: Tally;
   words: string;
   leftMs: number;
 }
@@ -138,7 +138,7 @@ export interface NextStep {
 export interface Standing {
   /** Those with steps. */
   chapters: ChapterStanding[];
-  progress: Progress;
+  progress: Tally;
   leftMs: number;
   /** null when nothing is left to do. */
   next: NextStep | null;
@@ -220,7 +220,7 @@ function nextStep(
 }
 
 function chapterState(
-  { total, done, running, failed, worn }: Progress,
+  { total, done, running, failed, worn }: Tally,
   isOpen: boolean,
 ): ChapterStanding['state'] {
   if (total === 0) return 'absent';

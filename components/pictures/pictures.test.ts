@@ -14,7 +14,9 @@ const read = (page: string) => readFileSync(join(content, 'docs', page), 'utf8')
 const pages = globSync('**/*.mdx', { cwd: join(content, 'docs') });
 const { outline } = await readOutline(dirname(content));
 const chapterOf = (page: string) =>
-  outline.parts.flatMap(part => part.chapters).find(one => [one, ...one.pages].some(({ file }) => file === page));
+  outline.parts
+    .flatMap(part => part.chapters)
+    .find(one => [one, ...one.pages].some(({ file }) => file === page));
 
 const { steps } = recordSchema.parse(JSON.parse(readFileSync(join(content, 'record.json'), 'utf8')));
 const printed = Object.fromEntries(Object.entries(steps).map(([id, { output = '' }]) => [id, output]));

@@ -1,14 +1,14 @@
 /** From what a reader types to places in the book, with Pagefind's index. */
 
-interface Place {
+interface Excerpt {
   url: string;
   /** HTML: escaped text, with `<mark>` around the words that match. */
   excerpt: string;
 }
-interface Fragment extends Place {
+interface Fragment extends Excerpt {
   content: string;
   meta: { title?: string };
-  sub_results: (Place & { title: string; locations: number[] })[];
+  sub_results: (Excerpt & { title: string; locations: number[] })[];
 }
 interface Result {
   id: string;
@@ -21,7 +21,7 @@ export interface Pagefind {
   search(query: string | null, options?: { filters: Record<string, string> }): Promise<{ results: Result[] }>;
 }
 
-export interface Hit extends Place {
+export interface Hit extends Excerpt {
   title: string;
   /** The heading within the page, if the words are below one. */
   section?: string;

@@ -7,7 +7,7 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { readJson } from '../../base/json-file.ts';
-import type { Book } from '../../runner/book/compile.ts';
+import type { CompiledBook } from '../../runner/book/compile.ts';
 import { Slugger } from '../../runner/book/slug.ts';
 
 /** By the slug of the first page: anchor → `one-machine/ceph-monitor/#start-it`, below the book's base. */
@@ -23,7 +23,7 @@ export function readReleased(folder: string): Released {
 }
 
 export function movedAnchors(
-  { chapters: compiled, manifest }: Pick<Book, 'chapters' | 'manifest'>,
+  { chapters: compiled, manifest }: Pick<CompiledBook, 'chapters' | 'manifest'>,
   released: Released = {},
 ): MovedAnchors {
   const anchorsOf = (slug: string): string[] => {
@@ -62,7 +62,7 @@ export function movedAnchors(
 }
 
 /** Where each step is today, or the one that has replaced it. An id is unique in the book, so this holds for every page. */
-export function stepAddresses({ steps, retired = {} }: Book['manifest']): Record<string, string> {
+export function stepAddresses({ steps, retired = {} }: CompiledBook['manifest']): Record<string, string> {
   const today = Object.fromEntries(steps.map(({ id, page }) => [id, `${page}/#step-${id}`]));
   const former = Object.entries(retired).flatMap(([id, successor]) =>
     today[successor] ? [[id, today[successor]]] : [],

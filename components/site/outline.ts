@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import type { Book } from '../../runner/book/compile.ts';
-import type { OutlinePage } from '../../runner/book/outline.ts';
+import type { CompiledBook } from '../../runner/book/compile.ts';
+import { type OutlinePage, titleOfBook } from '../../runner/book/outline.ts';
 
 export interface ShownPage {
   /** `before/rules`, the page's path. */
@@ -34,7 +34,7 @@ export interface ShownOutline {
   parts: ShownPart[];
 }
 
-export function shownOutline(folder: string, { outline, manifest }: Book): ShownOutline {
+export function shownOutline(folder: string, { outline, manifest }: CompiledBook): ShownOutline {
   const ends = readEnds(folder);
   const written = new Map(
     manifest.chapters.flatMap(chapter => [...chapter.pages, chapter]).map(page => [page.slug, page]),
@@ -50,7 +50,7 @@ export function shownOutline(folder: string, { outline, manifest }: Book): Shown
     };
   };
   return {
-    title: outline.title || 'Kubernetes From Scratch',
+    title: titleOfBook(outline),
     parts: outline.parts.map(part => ({
       slug: part.slug,
       title: typographic(part.title),

@@ -3,13 +3,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { slugOfFile } from '../../runner/book/slug.ts';
-
-/** Files at the root of the site that its pages offer. */
-export interface Downloads {
-  pdf?: { file: string; bytes: number };
-  /** An archive that unpacks to `folder`. Unless it's `locked`, the reader has to install its packages. */
-  project?: { file: string; bytes: number; folder: string; locked: boolean };
-}
+import type { Downloads } from '../../runner/publish/downloads.ts';
 
 export interface SiteSettings {
   /** The checkout, where `astro.config.mjs` is. */

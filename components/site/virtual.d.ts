@@ -12,7 +12,7 @@ declare module 'virtual:book' {
   export const repository: import('../../runner/book/repository.ts').Repository | undefined;
   /** The file of each page, below the book's folder, by its slug. */
   export const sources: Record<string, string>;
-  export const downloads: import('./settings.ts').Downloads;
+  export const downloads: import('../../runner/publish/downloads.ts').Downloads;
   export const commands: import('./commands.ts').CommandEntry[];
   export const planFields: import('./plan-fields.ts').PlanField[];
   export const times: import('./times.ts').Times | undefined;

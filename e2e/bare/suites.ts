@@ -1,6 +1,6 @@
 /** The README, followed on systems that have nothing of this host. They clone the last commit. */
 import assert from 'node:assert/strict';
-import { inTurn, oneTest, sumOf } from '../book/book-run.ts';
+import { oneTest, sumOf, untilFailure } from '../book/book-run.ts';
 import { holds } from '../book/trial.ts';
 import { CHROMIUM, MMDEBSTRAP, SUDO } from '../harness/packages.ts';
 import { failure, type Outcome, type Suite, type SuiteContext } from '../harness/suite.ts';
@@ -80,7 +80,7 @@ async function follow(
   trialsOf: (system: BareSystem) => Trials,
 ): Promise<Outcome> {
   await using system = new BareSystem(kind, context);
-  return await inTurn(
+  return await untilFailure(
     Object.entries(trialsOf(system)).map(([name, trial]) => async () => {
       const title = `${kind}: ${name}`;
       return (await holds(title, context.signal, () => trial().then(() => [])))

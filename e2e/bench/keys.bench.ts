@@ -4,7 +4,7 @@ import { shellArgv } from '../../runner/machine/argv.ts';
 import { ptyShell } from '../../runner/machine/shell.ts';
 import { cannotRunSshd } from '../../runner/machine/testing/sshd.ts';
 import { Desk } from './support/desk.ts';
-import { inTurn, notRun, percentile, print, printLoad, timed } from './support/figures.ts';
+import { alternately, notRun, percentile, print, printLoad, timed } from './support/figures.ts';
 
 const SIZE = { columns: 80, rows: 24 };
 /** The terminal's own echo and nothing else: no shell that draws a line. */
@@ -65,7 +65,7 @@ else {
   const [page, ssh] = [await ours(desk), plain(desk)];
   await Promise.all([settled(page), settled(ssh)]);
   const works = { page: () => echo(page), ssh: () => echo(ssh) };
-  const times = await inTurn(works, { rounds: 1000, seconds: 30, warm: 50 });
+  const times = await alternately(works, { rounds: 1000, seconds: 30, warm: 50 });
   ssh.kill();
   for (const p of [0.5, 0.9, 0.99]) {
     const peer = { name: '`ssh -tt`', value: percentile(times.ssh, p) };

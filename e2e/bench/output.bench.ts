@@ -1,7 +1,7 @@
 /** 100 MB of output: a step's through journal and page, and a terminal's through the page, beside WeTTY's. */
 import { cannotRunSshd } from '../../runner/machine/testing/sshd.ts';
 import { Desk } from './support/desk.ts';
-import { inTurn, median, notRun, print, printLoad } from './support/figures.ts';
+import { alternately, median, notRun, print, printLoad } from './support/figures.ts';
 import type { Page } from './support/page.ts';
 import { FLOOD, floodCommand, floodDigest, RIG_BOOK } from './support/rig.ts';
 import { cannotGetWetty, Wetty } from './support/wetty.ts';
@@ -65,8 +65,8 @@ else {
   const wetty = noPeer ? undefined : await Wetty.start(desk.sshd, floodCommand(FLOOD));
   const works = { step: () => throughStep(page), terminal: () => throughTerminal(page) };
   const times = wetty
-    ? await inTurn({ ...works, peer: () => throughWetty(wetty) }, ROUNDS)
-    : { ...(await inTurn(works, ROUNDS)), peer: [] };
+    ? await alternately({ ...works, peer: () => throughWetty(wetty) }, ROUNDS)
+    : { ...(await alternately(works, ROUNDS)), peer: [] };
   await wetty?.[Symbol.asyncDispose]();
   const beside = wetty && { peer: { name: 'WeTTY', value: median(times.peer) }, goal: { ratio: 1 } };
   for (const [way, name] of Object.entries(WAYS)) {

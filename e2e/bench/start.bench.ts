@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { inTurn, median, print, printLoad, timed } from './support/figures.ts';
+import { alternately, median, print, printLoad, timed } from './support/figures.ts';
 
 const CHECKOUT = resolve(import.meta.dirname, '..', '..');
 const KFS = join(CHECKOUT, 'kfs');
@@ -39,7 +39,7 @@ async function start(): Promise<number> {
 
 try {
   await start(); // builds the pages
-  const times = await inTurn(
+  const times = await alternately(
     {
       start,
       help: () => kfs('--help'),

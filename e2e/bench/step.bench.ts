@@ -15,7 +15,7 @@ import type { Runner } from '../../runner/run/runner.ts';
 import { statePaths } from '../../runner/state.ts';
 import { ChapterInChromium } from './support/chromium.ts';
 import { Desk } from './support/desk.ts';
-import { inTurn, median, notRun, percentile, print, printLoad, timed } from './support/figures.ts';
+import { alternately, median, notRun, percentile, print, printLoad, timed } from './support/figures.ts';
 import { RIG_BOOK, RIG_PLAN } from './support/rig.ts';
 
 const PEER = '`ssh -S … true`';
@@ -46,7 +46,7 @@ async function overhead(desk: Desk): Promise<void> {
     await delay(PAUSE);
     return timed(work);
   };
-  const times = await inTurn(
+  const times = await alternately(
     {
       ours: () => rested(() => trueStep(runner)),
       peer: () => rested(() => promisify(execFile)('ssh', plainSsh(desk, 'true'))),
@@ -81,7 +81,7 @@ async function click(desk: Desk): Promise<void> {
   const chapter = await ChapterInChromium.open(desk.sshd);
   if (typeof chapter === 'string') return notRun('click to first output', chapter);
   await using page = chapter;
-  const times = await inTurn(
+  const times = await alternately(
     { ours: () => page.clickToOutput(), peer: () => firstOutput(desk) },
     { rounds: 15, seconds: 15, warm: 2 },
   );

@@ -11,7 +11,7 @@ import { untilServed } from '../../runner/cluster/handover/in-cluster.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import type { Counts } from '../harness/suite.ts';
 import { asRoot } from './as-root.ts';
-import { inTurn, oneTest, succeeds, sumOf } from './book-run.ts';
+import { oneTest, succeeds, sumOf, untilFailure } from './book-run.ts';
 import { JOIN_LIMIT_MS, timedFromPowerOn } from './power-on.ts';
 
 const LOOK_MS = 30_000;
@@ -35,7 +35,7 @@ export async function joinWhileAway(
     ['install', 'away'],
     ['lab', 'power', off, 'cut'],
   ];
-  const away = await inTurn(orders.map(order => () => succeeds(state, order, signal)));
+  const away = await untilFailure(orders.map(order => () => succeeds(state, order, signal)));
   if (away.failed > 0) return away;
   // A blank machine that gets no answer from the network stays off, and the shared files pause after the cut.
   const answers = await until(state, `the cluster answers without ${off}`, () => true, signal);
@@ -44,7 +44,7 @@ export async function joinWhileAway(
   const haveJoined = ({ machines }: Status) =>
     names.every(name => machines.some(one => one.name === name && one.handed?.joins === false));
   const joined = await timedFromPowerOn(state, names, signal, () =>
-    inTurn([
+    untilFailure([
       () => until(state, `${names.join(' and ')} have joined without ${off}`, haveJoined, signal),
       () => succeeds(state, ['lab', 'power', off, 'on'], signal),
       () => until(state, `${off} has caught up`, ({ postponed }) => postponed.length === 0, signal),

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { firstRun, inTurn } from './book-run.ts';
+import { firstRun, untilFailure } from './book-run.ts';
 
 test('the first step that was run is the first that the report does not call restored', t => {
   const state = mkdtempSync(join(tmpdir(), 'kfs-report-'));
@@ -24,6 +24,6 @@ test('what comes after a failure is not run', async () => {
     ran.push(name);
     return { passed: 1 - failed, failed, skipped: 0 };
   };
-  const counts = await inTurn([step('first', 0), step('second', 1), step('third', 0)]);
+  const counts = await untilFailure([step('first', 0), step('second', 1), step('third', 0)]);
   assert.deepEqual([ran, counts], [['first', 'second'], { passed: 1, failed: 1, skipped: 0, failures: [] }]);
 });

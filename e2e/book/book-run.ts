@@ -57,7 +57,7 @@ export const sumOf = (...all: Outcome[]): Outcome => ({
 });
 
 /** One after another, up to the first in which something fails. */
-export async function inTurn(steps: (() => Promise<Counts>)[]): Promise<Counts> {
+export async function untilFailure(steps: (() => Promise<Counts>)[]): Promise<Counts> {
   const counts: Counts[] = [];
   for (const step of steps) {
     counts.push(await step());

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
 import type { Suite } from '../harness/suite.ts';
-import { inTurn, runBook, succeeds } from './book-run.ts';
+import { runBook, succeeds, untilFailure } from './book-run.ts';
 
 const TRUST = 'one-machine/roots-of-trust';
 
@@ -27,7 +27,7 @@ function onWorkstation(to: string): Suite['run'] {
   return async ({ signal, output }) => {
     using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-headless-'));
     const state = folder.path;
-    return await inTurn([
+    return await untilFailure([
       // The plan of the book's example is written only if its step is named.
       () => runBook(state, ['--to', 'plan', '--prove'], signal),
       () => succeeds(state, ['record', 'write', join(output, 'record.json')], signal),

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Suite } from '../harness/suite.ts';
 import { inLab } from './book-lab.ts';
-import { inTurn, succeeds, sumOf } from './book-run.ts';
+import { succeeds, sumOf, untilFailure } from './book-run.ts';
 import { inFreshLab } from './fresh-lab.ts';
 
 /** etcd for its chapter, and the others for the tests of container images. Kubernetes would take as long as the kernel. */
@@ -20,7 +20,7 @@ export const labBuildSuite: Suite = {
     using state = mkdtempDisposableSync(join(tmpdir(), 'kfs-build-'));
     const built = await Promise.all([
       inFreshLab('lab-build', { signal }, async (_state, up) => up),
-      inTurn([
+      untilFailure([
         () => succeeds(state.path, ['image', 'build'], signal),
         () => succeeds(state.path, ['software', 'build', '--no-mirror', ...COMPONENTS], signal),
       ]),

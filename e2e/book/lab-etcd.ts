@@ -1,7 +1,7 @@
 /** The real book on a lab machine, from an empty disk to the end of etcd. Of the cluster's software, it needs only etcd. */
 import type { Suite } from '../harness/suite.ts';
 import { inLab } from './book-lab.ts';
-import { inTurn, runBook, succeeds } from './book-run.ts';
+import { runBook, succeeds, untilFailure } from './book-run.ts';
 import { inFreshLab } from './fresh-lab.ts';
 
 const CHAPTERS = ['--from', 'one-machine/roots-of-trust', '--to', 'one-machine/etcd'];
@@ -20,7 +20,7 @@ export const labEtcdSuite: Suite = {
     'the book through etcd on a lab machine that cannot reach the workstation, with --prove and then --twice',
   run: inLab(({ signal, keep }) =>
     inFreshLab('lab-etcd', { signal, keep }, state =>
-      inTurn([
+      untilFailure([
         () => succeeds(state, ['lab', 'exec', '--', 'nft', FIREWALL], signal),
         () => runBook(state, ['--to', 'plan-env', '--fresh'], signal),
         () => succeeds(state, ['software', 'build', 'etcd'], signal),

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { type Counts, NOTHING, type Suite } from '../harness/suite.ts';
 import { assignAddresses } from './addresses.ts';
 import { inLab } from './book-lab.ts';
-import { inTurn, oneTest, runBook, succeeds } from './book-run.ts';
+import { oneTest, runBook, succeeds, untilFailure } from './book-run.ts';
 import { onCluster } from './cluster.ts';
 import { figure } from './figures.ts';
 import { inFreshLab } from './fresh-lab.ts';
@@ -56,7 +56,7 @@ export const threeSuite: Suite = {
     inFreshLab('three', context, state => {
       const { signal, output } = context;
       const record = join(output, 'record.json');
-      return inTurn([
+      return untilFailure([
         () => addMachines(state, [String(SECOND_AND_THIRD.length)], [], signal),
         () => countStrayPackets(state, signal).then(() => NOTHING),
         () => runBook(state, ['--to', 'plan'], signal),

@@ -7,10 +7,10 @@ import { processorsIn } from '../../lab/machine/balance.ts';
 import { end } from '../../lab/testing/installation.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { loadPlan } from '../../runner/plan/load.ts';
-import { readCells } from '../../runner/run/read-cells.ts';
+import { readCells } from '../../runner/run/cells/read-cells.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import type { Counts } from '../harness/suite.ts';
-import { inTurn, oneTest, succeeds, sumOf } from './book-run.ts';
+import { oneTest, succeeds, sumOf, untilFailure } from './book-run.ts';
 import { print, type Tell } from './figures.ts';
 
 /** What a machine has reached when the check of this step has passed. */
@@ -26,7 +26,7 @@ export const addMachines = (
   labOptions: string[],
   signal: AbortSignal,
 ): Promise<Counts> =>
-  inTurn([
+  untilFailure([
     () => succeeds(state, ['plan', 'add', ...machines], signal),
     () => succeeds(state, ['lab', 'up', '--closed', '--no-power', ...labOptions], signal),
   ]);
@@ -38,7 +38,7 @@ export async function joinWithRunner(
   signal: AbortSignal,
   tell = print,
 ): Promise<Counts> {
-  const armed = await inTurn(
+  const armed = await untilFailure(
     names.map(name => () => succeeds(state, ['install', 'arm', name, '--join'], signal)),
   );
   if (armed.failed > 0) return armed;
@@ -76,7 +76,7 @@ export async function timedFromPowerOn(
   tell: Tell = print,
 ): Promise<Counts> {
   const [begun, before] = [Date.now(), ticks()];
-  const joined = await inTurn([
+  const joined = await untilFailure([
     ...names.map(name => () => succeeds(state, ['lab', 'power', name, 'on'], signal)),
     join,
   ]);

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { statePaths } from '../../runner/state.ts';
 import type { Counts } from '../harness/suite.ts';
-import { inTurn, succeeds, sumOf } from './book-run.ts';
+import { succeeds, sumOf, untilFailure } from './book-run.ts';
 import type { Tell } from './figures.ts';
 import { joinWithRunner } from './power-on.ts';
 
 export const replace = (state: string, name: string, signal: AbortSignal, tell?: Tell): Promise<Counts> =>
-  inTurn([
+  untilFailure([
     () => expireToken(state),
     () => succeeds(state, ['lab', 'power', name, 'cut'], signal),
     () => succeeds(state, ['lab', 'wipe', name], signal),

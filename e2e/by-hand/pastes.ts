@@ -2,7 +2,7 @@
 import { againForNewMachines } from '../../runner/book/growth.ts';
 import type { Step } from '../../runner/book/manifest.ts';
 import type { Plan } from '../../runner/plan/plan.ts';
-import { subjectsOfStep } from '../../runner/run/subjects.ts';
+import { subjectsOfStep } from '../../runner/run/cells/subjects.ts';
 
 export interface Paste {
   step: Step;

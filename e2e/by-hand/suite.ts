@@ -3,7 +3,7 @@ import { compileBook } from '../../runner/book/compile.ts';
 import { loadPlan } from '../../runner/plan/load.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { inBookLab } from '../book/book-lab.ts';
-import { inTurn, oneTest } from '../book/book-run.ts';
+import { oneTest, untilFailure } from '../book/book-run.ts';
 import { holds } from '../book/trial.ts';
 import type { Counts, Suite } from '../harness/suite.ts';
 import { commands } from './page.ts';
@@ -32,12 +32,12 @@ async function readBook(reader: Reader, planFile: string, signal: AbortSignal): 
   const { steps } = await compileBook(CHECKOUT);
   const scaleOut = steps.filter(({ chapter }) => chapter === SCALE_OUT);
   const oneMachine = steps.slice(0, steps.indexOf(scaleOut[0]!));
-  const take = (pastes: Paste[]) => inTurn(pastes.map(paste => () => takePaste(reader, paste, signal)));
+  const take = (pastes: Paste[]) => untilFailure(pastes.map(paste => () => takePaste(reader, paste, signal)));
 
   const startLab = commands('Start the lab').replaceAll('lab up', 'lab up --closed');
   await reader.changePlan(startLab);
   const one = loadPlan(planFile);
-  return inTurn([
+  return untilFailure([
     () => take(pastesOf(oneMachine, one)),
     async () => {
       await reader.changePlan(`./kfs plan add 2\n${startLab}`);

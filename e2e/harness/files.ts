@@ -46,7 +46,7 @@ const NAMED = {
 /** These belong to other suites, and do more with `KFS_FULL`. */
 const LONGER_IN_FULL = [
   'components/site/static-site.test.ts',
-  'runner/run/killed.test.ts',
+  'runner/run/attempt/killed.test.ts',
   'lab/qemu.test.ts',
 ];
 

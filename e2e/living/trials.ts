@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { execa } from 'execa';
 import type { BookLab, Ended } from '../book/book-lab.ts';
-import { inTurn, oneTest } from '../book/book-run.ts';
+import { oneTest, untilFailure } from '../book/book-run.ts';
 import { holds } from '../book/trial.ts';
 import type { Counts, SuiteContext } from '../harness/suite.ts';
 import { differences, lookAt, putIn } from '../upgraded/mine.ts';
@@ -102,7 +102,7 @@ export type Trials = Record<string, (household: Household) => Promise<string[]>>
 /** Up to the first one that fails. */
 export function tryInOrder(trials: Trials, lab: BookLab, context: SuiteContext): Promise<Counts> {
   const household = new Household(lab, context);
-  return inTurn(
+  return untilFailure(
     Object.entries(trials).map(
       ([title, trial]) =>
         async () =>

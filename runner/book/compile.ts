@@ -16,7 +16,7 @@ import { crossFindings } from './rules/cross.ts';
 
 export { findStep, stepById } from './order.ts';
 
-export interface Book {
+export interface CompiledBook {
   /** Complete even when there are findings, as far as could be read. */
   manifest: Manifest;
   outline: Outline;
@@ -36,7 +36,7 @@ export async function compileBook(dir: string): Promise<Manifest> {
 }
 
 /** Like `compileBook`, with what was found rather than an error. */
-export async function readBook(dir: string): Promise<Book> {
+export async function readBook(dir: string): Promise<CompiledBook> {
   const { docs, outline, root } = await readOutline(dir);
   const prefix = relative(root, docs).split(sep).join('/');
   const name = (path: string): string => (prefix ? `${prefix}/${path}` : path);

@@ -6,7 +6,7 @@
 import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join, sep } from 'node:path';
-import { type Book, readBook } from './compile.ts';
+import { type CompiledBook, readBook } from './compile.ts';
 import { type Finding, sortFindings } from './finding.ts';
 import { type GlossaryTerm, readGlossary, termId } from './glossary.ts';
 import { hookFindings } from './hooks.ts';
@@ -100,7 +100,7 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
 }
 
 /** What links may lead to beside the chapters: files of `public/`, pages that are programs, terms of the glossary. */
-async function readSite(dir: string, book: Book, glossary: GlossaryTerm[]): Promise<Site> {
+async function readSite(dir: string, book: CompiledBook, glossary: GlossaryTerm[]): Promise<Site> {
   const programs = (await filesBelow(join(dir, 'pages')))
     .filter(path => path.endsWith('.astro'))
     .map(path => path.replace(/(\/?index)?\.astro$/, ''));

@@ -103,6 +103,8 @@ function chaptersOf(
   }));
 }
 
+export const titleOfBook = ({ title }: Outline): string => title || 'Kubernetes From Scratch';
+
 /** Every page of every chapter, in reading order. */
 export const pagesOf = ({ parts }: Pick<Outline, 'parts'>): OutlinePage[] =>
   parts.flatMap(part => part.chapters.flatMap(chapter => [chapter, ...chapter.pages]));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { chosenSteps } from '../run/chosen.ts';
+import { chosenSteps } from '../run/series/chosen.ts';
 import { compileBook } from './compile.ts';
 import { namesIn } from './named.ts';
 import { directNeeds } from './order.ts';

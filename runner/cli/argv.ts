@@ -1,7 +1,7 @@
 /** The command line before it is parsed: which words are another program's, and what `~` means in ours. */
 import { existsSync } from 'node:fs';
 import { KfsError } from '../../base/errors.ts';
-import { fromHome } from '../home.ts';
+import { fromHome } from '../../base/home.ts';
 
 /** Options before the command that have their value in a word of its own. */
 export const VALUED = ['--state', '--plan', '--book'];

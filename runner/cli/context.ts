@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { styleText } from 'node:util';
 import type { Command } from 'commander';
-import { fromHome } from '../home.ts';
+import { fromHome } from '../../base/home.ts';
 import { CHECKOUT, DEFAULT_STATE, statePaths, type Workspace } from '../state.ts';
 
 export interface Globals extends Workspace {

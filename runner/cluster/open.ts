@@ -1,11 +1,11 @@
 /** Opens book, plan and run engine for a command; compiler and engine are loaded only then. */
 
 import { KfsError } from '../../base/errors.ts';
+import { namesNear } from '../../base/near.ts';
 import type { Manifest } from '../book/manifest.ts';
 import { namesIn } from '../book/named.ts';
 import { refuseRetired } from '../book/retired.ts';
 import { isServed } from '../control/socket.ts';
-import { namesNear } from '../near.ts';
 import { loadPlanIfAny } from '../plan/load.ts';
 import type { Plan } from '../plan/plan.ts';
 import type { Runner } from '../run/runner.ts';

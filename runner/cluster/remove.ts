@@ -12,8 +12,8 @@ import { editMachines } from '../plan/edit-machines.ts';
 import { loadPlan, readPlanText } from '../plan/load.ts';
 import { type Plan, subjectsOf } from '../plan/plan.ts';
 import { renderState } from '../plan/render.ts';
-import { inRounds, type Obstacle, obstacleIn, type Round } from '../run/rounds.ts';
 import type { Runner, Selection } from '../run/runner.ts';
+import { inRounds, type Obstacle, obstacleIn, type Round } from '../run/series/rounds.ts';
 import { BOOK_FOLDER, type StatePaths, type Workspace } from '../state.ts';
 import { openOrAttach } from './open.ts';
 

@@ -4,7 +4,7 @@ import { compileBook } from '../book/compile.ts';
 import type { Manifest, Step } from '../book/manifest.ts';
 import type { Change } from '../pki/init.ts';
 import type { Plan } from '../plan/plan.ts';
-import { readCells } from '../run/read-cells.ts';
+import { readCells } from '../run/cells/read-cells.ts';
 import type { Workspace } from '../state.ts';
 
 /** What the workstation uses from where it is. */

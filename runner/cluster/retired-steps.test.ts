@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileBook, findStep } from '../book/compile.ts';
-import { chosenSteps } from '../run/chosen.ts';
+import { chosenSteps } from '../run/series/chosen.ts';
 import { CHECKOUT } from '../state.ts';
 import { assertKnown } from './open.ts';
 

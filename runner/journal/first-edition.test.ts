@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { compileBook } from '../book/compile.ts';
 import { loadPlan } from '../plan/load.ts';
-import { readCells } from '../run/read-cells.ts';
+import { readCells } from '../run/cells/read-cells.ts';
 import { CHECKOUT, statePaths } from '../state.ts';
 import { readTranscript } from './transcript.ts';
 

@@ -6,7 +6,7 @@ import { KfsError } from '../../base/errors.ts';
 import { Lab } from '../../lab/lab.ts';
 import { machinePaths } from '../../lab/paths.ts';
 import type { PlannedMachine } from '../plan/plan.ts';
-import { type HandsAction, handsAction, secondsAway } from '../run/hands-action.ts';
+import { type HandsAction, handsAction, secondsAway } from '../run/attempt/hands-action.ts';
 import type { PowerDriver } from '../run/power.ts';
 import type { StatePaths } from '../state.ts';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { test } from 'node:test';
 import { KfsError } from '../../base/errors.ts';
-import type { LabPreparation } from '../protocol/messages.ts';
+import type { LabPreparation } from './messages.ts';
 import { LabMeter } from './meter.ts';
 import { type LabOutcome, LabPreparer, type LabTry } from './preparer.ts';
 

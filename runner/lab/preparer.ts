@@ -2,7 +2,7 @@
 
 import { KfsError } from '../../base/errors.ts';
 import type { Progress } from '../../software/builder/cache.ts';
-import type { LabPreparation } from '../protocol/messages.ts';
+import type { LabPreparation } from './messages.ts';
 import { LabMeter, type Stage } from './meter.ts';
 
 /** How a try ended; null when nothing had to be done. */

@@ -2,8 +2,8 @@
 import { KfsError } from '../../base/errors.ts';
 import { Lab } from '../../lab/lab.ts';
 import type { Plan } from '../plan/plan.ts';
-import type { LabState, LabSwitch } from '../protocol/messages.ts';
 import type { StatePaths } from '../state.ts';
+import type { LabState, LabSwitch } from './messages.ts';
 
 const ofLab = (plan: Plan | null): string[] =>
   plan?.machines.filter(({ power }) => power === 'lab').map(({ name }) => name) ?? [];

@@ -12,9 +12,9 @@ import { after, afterEach, before, describe, test } from 'node:test';
 import { promisify } from 'node:util';
 import { closedLab, noLab } from '../../lab/testing/support.ts';
 import { takeLock } from '../../software/builder/cache.ts';
-import type { LabPreparation } from '../protocol/messages.ts';
 import { addressOf, Visitor } from '../server/testing/visitor.ts';
 import { CHECKOUT } from '../state.ts';
+import type { LabPreparation } from './messages.ts';
 
 const run = promisify(execFile);
 const KFS = join(CHECKOUT, 'runner', 'cli', 'main.ts');

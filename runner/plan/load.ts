@@ -3,7 +3,7 @@ import { closeSync, openSync, readSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { z } from 'zod';
 import { KfsError } from '../../base/errors.ts';
-import { fromHome } from '../home.ts';
+import { fromHome } from '../../base/home.ts';
 import { PlanError, type PlanIssue, type PlanPath } from './issue.ts';
 import { MAX_BYTES, MAX_MACHINES } from './limits.ts';
 import type { Plan } from './plan.ts';

@@ -1,6 +1,6 @@
 /** The schema's findings in the words of a person, each at its line. */
 import type { z } from 'zod';
-import { namesNear } from '../near.ts';
+import { namesNear } from '../../base/near.ts';
 import type { PlanIssue, PlanPath } from './issue.ts';
 import { formatPath } from './issue.ts';
 import { fieldSchema } from './schema.ts';

@@ -8,22 +8,15 @@
 
 import type { ErrorCode } from '../../base/errors.ts';
 import type { StepKind } from '../book/manifest.ts';
-import type { Health, LabSwitch } from '../cluster/health/model.ts';
+import type { Health } from '../cluster/health/model.ts';
 import type { Cell, JournalEvent, RunMode } from '../events.ts';
+import type { LabPreparation, LabSwitch } from '../lab/messages.ts';
 import type { CertificateSummary } from '../pki/summary.ts';
-import type {
-  BookInfo,
-  LabPreparation,
-  PlanEdit,
-  PlanInfo,
-  PlanView,
-  RunInfo,
-  SeriesInfo,
-  ShellInfo,
-} from './views.ts';
+import type { BookInfo, PlanEdit, PlanInfo, PlanView, RunInfo, SeriesInfo, ShellInfo } from './views.ts';
 
 export type * from '../cluster/health/model.ts';
 export type { Cell, CellStatus, JournalEvent, Outcome, RunMode } from '../events.ts';
+export type * from '../lab/messages.ts';
 export type * from './views.ts';
 export type { CertificateSummary, StepKind };
 

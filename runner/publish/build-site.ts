@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs';
 import { cp, mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
-import type { Downloads } from '../../components/site/settings.ts';
+import { withLock } from '../../base/lock.ts';
 import { CHECKOUT } from '../state.ts';
-import { inTurn } from './build-lock.ts';
+import type { Downloads } from './downloads.ts';
 
 export interface BuildOptions {
   /** Folder that holds `content/docs`, or the docs folder itself. */
@@ -44,7 +44,8 @@ export async function buildSite(options: BuildOptions): Promise<void> {
   const [fresh, old] = [`${out}.new-${process.pid}`, `${out}.old-${process.pid}`];
   try {
     const build = () => runAstro({ ...options, out: join(aside, 'site') }, join(aside, 'cache'));
-    await inTurn(join(CACHE, 'turn'), build, options.signal);
+    // Astro keeps the list of chapters in the checkout, so two builds at once would read each other's.
+    await withLock(join(CACHE, 'build.lock'), build, Number.POSITIVE_INFINITY, options.signal);
     await mkdir(dirname(out), { recursive: true });
     await cp(join(aside, 'site'), fresh, { recursive: true });
     for (const [name, file] of Object.entries(options.files ?? {}))

@@ -4,10 +4,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
-import type { Downloads } from '../../components/site/settings.ts';
 import { readOutline } from '../book/compile.ts';
 import { CHECKOUT } from '../state.ts';
 import { type BuildOptions, buildSite } from './build-site.ts';
+import type { Downloads } from './downloads.ts';
 import { packProject } from './pack-project.ts';
 import { fileNameOf, isPdf } from './pdf/target.ts';
 

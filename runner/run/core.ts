@@ -8,13 +8,13 @@ import type { Plan, PlannedMachine } from '../plan/plan.ts';
 import type { StatePaths } from '../state.ts';
 import type { ActiveRun } from './active-run.ts';
 import { Announcer } from './announcer.ts';
-import { Cells } from './derive.ts';
+import { Cells } from './cells/derive.ts';
+import { History } from './cells/history.ts';
+import { Book, type CellRef } from './cells/subjects.ts';
 import { environmentOf, inputsOf } from './environment.ts';
-import { History } from './history.ts';
 import type { Hosts } from './hosts.ts';
 import type { PowerDriver } from './power.ts';
 import type { RunResult } from './runner.ts';
-import { Book, type CellRef } from './subjects.ts';
 
 export interface CoreOptions {
   manifest: Manifest;

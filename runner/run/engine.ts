@@ -12,22 +12,22 @@ import type { Plan, PlannedMachine } from '../plan/plan.ts';
 import { renderState } from '../plan/render.ts';
 import { BOOK_FOLDER, type StatePaths } from '../state.ts';
 import type { ActiveRun } from './active-run.ts';
-import type { Closed } from './closure.ts';
+import { rejoinLater, resume } from './attempt/resume.ts';
+import { runCell } from './attempt/run-cell.ts';
+import { identityByName, isOpen } from './cells/history.ts';
+import { Book } from './cells/subjects.ts';
 import { Core } from './core.ts';
 import { usedBy } from './environment.ts';
-import { identityByName, isOpen } from './history.ts';
 import { Hosts } from './hosts.ts';
-import { joining } from './joining.ts';
 import type { PowerDriver } from './power.ts';
-import { rejoinLater, resume } from './resume.ts';
-import { runCell } from './run-cell.ts';
 import type { Previewed, Runner, RunRequest, RunResult, Selection, SeriesOptions } from './runner.ts';
-import { leftOut } from './selection.ts';
-import { assertSeries, destroying, preview, runSeries } from './series.ts';
-import { Book } from './subjects.ts';
+import type { Closed } from './series/closure.ts';
+import { joining } from './series/joining.ts';
+import { leftOut } from './series/selection.ts';
+import { assertSeries, destroying, preview, runSeries } from './series/series.ts';
 
+export { readCells } from './cells/read-cells.ts';
 export type { PowerDriver } from './power.ts';
-export { readCells } from './read-cells.ts';
 
 const MINUTE = 60_000;
 /** The most bytes of a transcript in one answer. */

@@ -4,8 +4,8 @@ import { environmentFor } from '../plan/environment.ts';
 import { noProxyFor } from '../plan/no-proxy.ts';
 import type { Plan } from '../plan/plan.ts';
 import { BOOK_FOLDER, type StatePaths } from '../state.ts';
-import type { Inputs } from './derive.ts';
-import { hostOf } from './subjects.ts';
+import type { Inputs } from './cells/derive.ts';
+import { hostOf } from './cells/subjects.ts';
 
 export function environmentOf(
   plan: Plan | null,

@@ -1,11 +1,11 @@
 /** The health gate of a turn: which tests tell whether a machine is well, and what they find. */
 import { KfsError } from '../../base/errors.ts';
 import type { HealthTest, Step } from '../book/manifest.ts';
+import { asLooked } from './attempt/look.ts';
+import { latest } from './cells/fold.ts';
+import { hostOf } from './cells/subjects.ts';
 import type { Core } from './core.ts';
 import { environmentOf } from './environment.ts';
-import { latest } from './fold.ts';
-import { asLooked } from './look.ts';
-import { hostOf } from './subjects.ts';
 import { stepsOfTurn, wasProven } from './turns.ts';
 
 const TEST_LIMIT_MS = 60_000;

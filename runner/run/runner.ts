@@ -7,8 +7,8 @@ import type { Manifest } from '../book/manifest.ts';
 import type { Cell, Outcome, RunEvent, RunMode } from '../events.ts';
 import type { Machine, Size } from '../machine/machine.ts';
 import type { Plan } from '../plan/plan.ts';
-import type { Closed } from './closure.ts';
-import type { CellRef } from './subjects.ts';
+import type { CellRef } from './cells/subjects.ts';
+import type { Closed } from './series/closure.ts';
 
 export interface RunRequest {
   step: string;

@@ -1,9 +1,9 @@
 /** Turns: steps that interrupt a service run on one machine at a time. This file decides which runs those are. */
 import { KfsError } from '../../base/errors.ts';
 import type { Step } from '../book/manifest.ts';
+import { latest } from './cells/fold.ts';
+import { type CellRef, hostOf } from './cells/subjects.ts';
 import type { Core } from './core.ts';
-import { latest } from './fold.ts';
-import { type CellRef, hostOf } from './subjects.ts';
 
 /** All steps of a step's turn, with its gates. */
 export const stepsOfTurn = ({ book }: Core, step: Step): Step[] =>

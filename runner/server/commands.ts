@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { formatError, KfsError } from '../../base/errors.ts';
 import { envelope, type Request, receive, send } from '../control/messages.ts';
 import { listen } from '../control/socket.ts';
-import type { Round } from '../run/rounds.ts';
+import type { Round } from '../run/series/rounds.ts';
 import type { StatePaths } from '../state.ts';
 import type { Hub } from './hub.ts';
 import { titleOf } from './series.ts';

@@ -4,8 +4,8 @@
  */
 import type { Cell, RunEvent } from '../events.ts';
 import type { ServerMessage } from '../protocol/messages.ts';
+import { keyOf } from '../run/cells/subjects.ts';
 import type { Runner } from '../run/runner.ts';
-import { keyOf } from '../run/subjects.ts';
 import { bookInfo, planInfo } from './book-info.ts';
 import { LabDesk } from './lab-desk.ts';
 import { RunSource } from './run-source.ts';

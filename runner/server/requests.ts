@@ -3,9 +3,9 @@
 import type { Step } from '../book/manifest.ts';
 import { namesIn } from '../book/named.ts';
 import type { Ask, AskType, Replies } from '../protocol/messages.ts';
+import { subjectsOfStep } from '../run/cells/subjects.ts';
 import { environmentOf } from '../run/environment.ts';
 import type { Selection } from '../run/runner.ts';
-import { subjectsOfStep } from '../run/subjects.ts';
 import type { StatePaths } from '../state.ts';
 import type { Certificates } from './certificates.ts';
 import type { HealthDesk } from './health-desk.ts';

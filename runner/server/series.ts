@@ -2,9 +2,9 @@
 import type { Manifest } from '../book/manifest.ts';
 import { isGood } from '../events.ts';
 import type { SeriesInfo } from '../protocol/messages.ts';
-import type { Round } from '../run/rounds.ts';
+import { keyOf } from '../run/cells/subjects.ts';
 import type { Runner, Selection, SeriesOptions } from '../run/runner.ts';
-import { keyOf } from '../run/subjects.ts';
+import type { Round } from '../run/series/rounds.ts';
 import { describe, Refused } from './refused.ts';
 
 export class Series {

@@ -3,8 +3,8 @@
 import type { Command } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
 import { assertKnown, openOrAttach } from '../../cluster/open.ts';
+import type { CellRef } from '../../run/cells/subjects.ts';
 import type { Runner } from '../../run/runner.ts';
-import type { CellRef } from '../../run/subjects.ts';
 import { globals, teller } from '../context.ts';
 import { assertMachines, sortWords } from '../machine-words.ts';
 import { select } from './status.ts';

@@ -3,7 +3,6 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { inTurn } from '../../publish/build-lock.ts';
 import { buildSite } from '../../publish/build-site.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kfs-build-'));
@@ -71,11 +70,4 @@ test('a chapter that does not compile leaves the site that was there', async () 
     message: /01-chapter\.mdx:5:16: .*unknown role/,
   });
   assert.match(html(out), /It works\./);
-});
-
-test('a turn that a dead process holds is taken over', async () => {
-  const file = join(folder, 'turn');
-  writeFileSync(file, '4194304');
-  assert.equal(await inTurn(file, async () => 'done'), 'done');
-  assert.equal(existsSync(file), false);
 });

@@ -8,7 +8,7 @@ import { loadPlanIfAny } from '../../plan/load.ts';
 import { ofLab } from '../../plan/plan.ts';
 import { exportChapter } from '../../publish/export/script.ts';
 import { type Exported, writeScripts } from '../../publish/export/write.ts';
-import { subjectsOfStep } from '../../run/subjects.ts';
+import { subjectsOfStep } from '../../run/cells/subjects.ts';
 import { BOOK_FOLDER } from '../../state.ts';
 import { type Globals, globals } from '../context.ts';
 

@@ -1,7 +1,7 @@
 /** `kfs renew`: gives all programs new certificates, one machine after the other. */
 import type { Command } from 'commander';
 import { globals } from '../context.ts';
-import { type ProcedureFlags, runCommand, withProcedureOptions } from './procedure/operate.ts';
+import { type ProcedureFlags, runCommand, withProcedureOptions } from '../procedure.ts';
 
 const HELP = `
 The keys stay. The command also works after the certificates have expired. With

@@ -4,7 +4,7 @@ import { KfsError } from '../../../base/errors.ts';
 import { loadPlan } from '../../plan/load.ts';
 import { subjectsOf } from '../../plan/plan.ts';
 import { globals } from '../context.ts';
-import { type ProcedureFlags, runCommand, withProcedureOptions } from './procedure/operate.ts';
+import { type ProcedureFlags, runCommand, withProcedureOptions } from '../procedure.ts';
 
 const HELP = `
 First swap the disk, and write its name into the plan. The command erases each

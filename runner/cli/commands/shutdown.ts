@@ -4,7 +4,7 @@ import { type ErrorCode, KfsError } from '../../../base/errors.ts';
 import { unreachedMachines } from '../../cluster/unreached.ts';
 import { loadPlan } from '../../plan/load.ts';
 import { globals } from '../context.ts';
-import { type ProcedureFlags, runCommand, withProcedureOptions } from './procedure/operate.ts';
+import { type ProcedureFlags, runCommand, withProcedureOptions } from '../procedure.ts';
 
 const HELP = `
 The pods end first, then the volumes are unmounted, and Ceph stops last. Once

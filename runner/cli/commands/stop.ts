@@ -6,7 +6,7 @@ import type { Manifest } from '../../book/manifest.ts';
 import { assertKnown, planOnDisk, planOrNull } from '../../cluster/open.ts';
 import type { Outcome } from '../../events.ts';
 import { machineNamed } from '../../machine/named.ts';
-import { endOf, type LeftRun, leftRuns } from '../../run/left.ts';
+import { endOf, type LeftRun, leftRuns } from '../../run/cells/left.ts';
 import type { Runner } from '../../run/runner.ts';
 import { type Globals, globals, paint } from '../context.ts';
 import { EXIT } from '../exit.ts';

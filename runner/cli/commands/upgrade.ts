@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
 import { globals } from '../context.ts';
-import { withProcedureOptions } from './procedure/operate.ts';
+import { withProcedureOptions } from '../procedure.ts';
 import { os } from './upgrade/os.ts';
 import { programs } from './upgrade/programs.ts';
 import type { UpgradeFlags } from './upgrade/show.ts';

@@ -3,7 +3,7 @@
 import { shellWord } from '../../../base/shell-word.ts';
 import type { Step } from '../../book/manifest.ts';
 import type { RunStarted } from '../../events.ts';
-import { handsAction } from '../../run/hands-action.ts';
+import { handsAction } from '../../run/attempt/hands-action.ts';
 import { CHECKOUT, DEFAULT_STATE, statePaths } from '../../state.ts';
 import type { Globals } from '../context.ts';
 

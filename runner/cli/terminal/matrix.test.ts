@@ -9,7 +9,7 @@ import type { CellStatus } from '../../events.ts';
 import { editPlan } from '../../plan/edit.ts';
 import { nextMachines } from '../../plan/next-machines.ts';
 import { THREE } from '../../plan/testing/plans.ts';
-import { readCells } from '../../run/read-cells.ts';
+import { readCells } from '../../run/cells/read-cells.ts';
 import { writeFleet } from '../../run/testing/fleet.ts';
 import { CHECKOUT, statePaths } from '../../state.ts';
 import { matrixText } from './matrix.ts';

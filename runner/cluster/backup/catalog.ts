@@ -3,7 +3,7 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
 import { KfsError } from '../../../base/errors.ts';
-import { namesNear } from '../../near.ts';
+import { namesNear } from '../../../base/near.ts';
 import type { BackupPrograms } from './programs.ts';
 
 export type Repository = Pick<BackupPrograms, 'ask'>;

@@ -1,7 +1,8 @@
 /** When one machine is asked what: its pulse all the time, and `kfs-status` now and then. */
+
+import type { LabState } from '../../lab/messages.ts';
 import type { Machine } from '../../machine/machine.ts';
 import type { Plan } from '../../plan/plan.ts';
-import type { LabState } from './model.ts';
 import { followPulse, type Pulse } from './pulse.ts';
 import { hasRested, keepReading, type Reading } from './reading.ts';
 import { hasCurrentStatus, isUnplugged, type MachineSeen, reachOf } from './seen.ts';

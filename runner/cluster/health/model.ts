@@ -2,6 +2,7 @@
  * The cluster at one moment, as the page Cluster draws it and `kfs health` prints it. Types only, so that the browser's
  * protocol can name them. Times are milliseconds since the epoch, by the workstation's clock.
  */
+import type { LabState } from '../../lab/messages.ts';
 
 export interface Health {
   at: number;
@@ -44,12 +45,6 @@ export interface MachineHealth {
   /** The output of `kfs-status`. */
   status?: { at: number; rows: StatusRow[] };
 }
-
-export interface LabState {
-  power: 'on' | 'off' | 'frozen';
-  cable: 'in' | 'out';
-}
-export type LabSwitch = 'cut' | 'on' | 'thaw' | 'unplug' | 'plug';
 
 export interface Disk {
   /** `osd.0`. */

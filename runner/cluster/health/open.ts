@@ -3,7 +3,7 @@ import { compileBook } from '../../book/compile.ts';
 import type { Machine } from '../../machine/machine.ts';
 import { machineNamed } from '../../machine/named.ts';
 import { loadPlan } from '../../plan/load.ts';
-import { readCells } from '../../run/read-cells.ts';
+import { readCells } from '../../run/cells/read-cells.ts';
 import type { Workspace } from '../../state.ts';
 import { planOnDisk } from '../open.ts';
 import { ClusterWatch } from './watch.ts';

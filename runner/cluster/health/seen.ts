@@ -1,8 +1,9 @@
 /** All readings at one moment. What follows from them is a pure function of this. */
+
+import type { LabState } from '../../lab/messages.ts';
 import type { Plan } from '../../plan/plan.ts';
 import type { Ceph } from './ceph.ts';
 import type { Kubernetes } from './kubernetes.ts';
-import type { LabState } from './model.ts';
 import type { Pulse } from './pulse.ts';
 import type { Reading } from './reading.ts';
 import type { Status } from './status.ts';

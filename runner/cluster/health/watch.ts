@@ -1,5 +1,6 @@
 /** Keeps asking a cluster, from its construction until `stop`. `now` answers at once, with whatever has come so far. */
 import type { Cell } from '../../events.ts';
+import type { LabState } from '../../lab/messages.ts';
 import { labStates } from '../../lab/switches.ts';
 import type { Machine } from '../../machine/machine.ts';
 import type { Plan, Role } from '../../plan/plan.ts';
@@ -10,7 +11,7 @@ import { askCeph, CEPH_LIMIT_MS, type Ceph } from './ceph.ts';
 import { API_LIMIT_MS, askKubernetes, type Kubernetes } from './kubernetes.ts';
 import { watchMachine } from './machine-watch.ts';
 import { stateOf } from './machines.ts';
-import type { Health, LabState } from './model.ts';
+import type { Health } from './model.ts';
 import { hasRested, keepReading, type Reading } from './reading.ts';
 import { isUnplugged, type MachineSeen, type Seen } from './seen.ts';
 import { Timeline } from './timeline.ts';

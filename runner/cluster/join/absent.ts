@@ -1,5 +1,5 @@
+import type { CellRef } from '../../run/cells/subjects.ts';
 import type { Runner } from '../../run/runner.ts';
-import type { CellRef } from '../../run/subjects.ts';
 import type { StatePaths } from '../../state.ts';
 import { answering, type Reach } from './answering.ts';
 import { Postponed } from './postponed.ts';

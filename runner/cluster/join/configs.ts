@@ -1,12 +1,12 @@
 import type { InstallMachine } from '../../install/arming.ts';
 import { readJournal } from '../../journal/read-journal.ts';
 import { loadPlan } from '../../plan/load.ts';
+import { differing } from '../../run/cells/fold.ts';
+import { History } from '../../run/cells/history.ts';
+import type { CellRef } from '../../run/cells/subjects.ts';
 import { environmentOf } from '../../run/environment.ts';
-import { differing } from '../../run/fold.ts';
-import { History } from '../../run/history.ts';
-import { inRounds, type Obstacle, obstacleIn } from '../../run/rounds.ts';
 import type { Runner } from '../../run/runner.ts';
-import type { CellRef } from '../../run/subjects.ts';
+import { inRounds, type Obstacle, obstacleIn } from '../../run/series/rounds.ts';
 import type { Workspace } from '../../state.ts';
 
 /** Resolves with undefined when all configs are there. */

@@ -4,7 +4,7 @@ import { KfsError } from '../../../base/errors.ts';
 import { machinesOf, ownAddressOf } from '../../install/machines.ts';
 import type { Enrollment } from '../../install/welcome/describer.ts';
 import { loadPlan } from '../../plan/load.ts';
-import { obstacleInWords } from '../../run/rounds.ts';
+import { obstacleInWords } from '../../run/series/rounds.ts';
 import type { Workspace } from '../../state.ts';
 import { openOrAttach, openRunner } from '../open.ts';
 import { addToPlan } from './add-to-plan.ts';

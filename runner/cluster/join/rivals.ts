@@ -3,7 +3,7 @@
  * may be a stranger's, and the steps would give it the cluster's keys.
  */
 import { Requests } from '../../install/requests.ts';
-import type { Obstacle } from '../../run/rounds.ts';
+import type { Obstacle } from '../../run/series/rounds.ts';
 
 /** Lasts until the machine has received a config again. */
 export async function rivalOf(folder: string, names: string[]): Promise<Obstacle | undefined> {

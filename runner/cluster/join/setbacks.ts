@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { readJson } from '../../../base/json-file.ts';
 import { withLockSync } from '../../../base/lock.ts';
 import { replaceFile } from '../../../base/replace-file.ts';
-import type { Obstacle } from '../../run/rounds.ts';
+import type { Obstacle } from '../../run/series/rounds.ts';
 
 const FIRST_PAUSE_MS = 30_000;
 const LONGEST_PAUSE_MS = 10 * 60_000;

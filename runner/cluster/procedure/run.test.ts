@@ -8,7 +8,7 @@ import { compileBook } from '../../book/compile.ts';
 import { isWhole } from '../../lab/checkpoints/chapters.ts';
 import { catalogue } from '../../pki/catalogue.ts';
 import type { Role } from '../../plan/plan.ts';
-import { NEVER_STARTED } from '../../run/never-started.ts';
+import { NEVER_STARTED } from '../../run/attempt/never-started.ts';
 import { testPlan } from '../../run/testing/book.ts';
 import { Simulation } from '../../run/testing/simulation.ts';
 import { CHECKOUT, statePaths } from '../../state.ts';

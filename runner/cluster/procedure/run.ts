@@ -2,10 +2,10 @@
 import { KfsError } from '../../../base/errors.ts';
 import { directNeeds, stepById } from '../../book/order.ts';
 import { isGood, type RunMode } from '../../events.ts';
-import { NEVER_STARTED } from '../../run/never-started.ts';
-import { type Obstacle, obstacleIn, type Round } from '../../run/rounds.ts';
+import { NEVER_STARTED } from '../../run/attempt/never-started.ts';
+import { type CellRef, keyOf } from '../../run/cells/subjects.ts';
 import type { Runner, Selection } from '../../run/runner.ts';
-import { type CellRef, keyOf } from '../../run/subjects.ts';
+import { type Obstacle, obstacleIn, type Round } from '../../run/series/rounds.ts';
 import type { ProcedureProgress } from './progress.ts';
 
 /** The part of a runner that chooses steps, and the caller's way to run and show them. */
@@ -14,10 +14,10 @@ export interface Operator {
   run(selection: Selection, mode: RunMode): Promise<Round>;
 }
 
-export type Progress = Pick<ProcedureProgress, 'name' | 'has' | 'add'>;
+export type DoneKeys = Pick<ProcedureProgress, 'name' | 'has' | 'add'>;
 
 /** For a procedure whose steps all run again after an interruption. */
-export function unsaved(name: string): Progress {
+export function unsaved(name: string): DoneKeys {
   const done = new Set<string>();
   const add = (...keys: string[]) => {
     for (const key of keys) done.add(key);
@@ -26,7 +26,7 @@ export function unsaved(name: string): Progress {
 }
 
 /** For a procedure that is a part of a longer one, and shares its notes. */
-export const partOf = (progress: Progress, name: string): Progress => ({
+export const partOf = (progress: DoneKeys, name: string): DoneKeys => ({
   name,
   has: key => progress.has(key),
   add: (...keys) => progress.add(...keys),
@@ -41,7 +41,7 @@ export function stepsOf({ runner }: Pick<Operator, 'runner'>, name: string): str
 }
 
 /** An ordinary step is only repeated, so it's left out where the reader hasn't come that far. */
-export function cellsLeft(operator: Pick<Operator, 'runner'>, progress: Progress, only?: string): CellRef[] {
+export function cellsLeft(operator: Pick<Operator, 'runner'>, progress: DoneKeys, only?: string): CellRef[] {
   const { runner } = operator;
   const cells = runner.cells();
   return stepsOf(operator, progress.name).flatMap(id =>
@@ -56,7 +56,7 @@ export function cellsLeft(operator: Pick<Operator, 'runner'>, progress: Progress
 /** With `only`, the other machines are left alone. Resolves with undefined when all steps are done. */
 export async function runProcedure(
   operator: Operator,
-  progress: Progress,
+  progress: DoneKeys,
   only?: string,
 ): Promise<Obstacle | undefined> {
   for (const [id, cells] of Map.groupBy(cellsLeft(operator, progress, only), ({ step }) => step)) {

@@ -1,8 +1,9 @@
 /** An upgrade or a restore as a list of stages, so that a dry run shows exactly what a real one does. */
-import type { Obstacle } from '../../run/rounds.ts';
-import { obstacleIn } from '../../run/rounds.ts';
-import type { CellRef } from '../../run/subjects.ts';
-import { cellsLeft, type Operator, type Progress, runProcedure, runSteps } from './run.ts';
+
+import type { CellRef } from '../../run/cells/subjects.ts';
+import type { Obstacle } from '../../run/series/rounds.ts';
+import { obstacleIn } from '../../run/series/rounds.ts';
+import { cellsLeft, type DoneKeys, type Operator, runProcedure, runSteps } from './run.ts';
 
 export interface Stage {
   cells(): CellRef[];
@@ -10,7 +11,7 @@ export interface Stage {
   run(): Promise<Obstacle | undefined>;
 }
 
-export const procedureStage = (operator: Operator, progress: Progress, only?: string): Stage => ({
+export const procedureStage = (operator: Operator, progress: DoneKeys, only?: string): Stage => ({
   cells: () => cellsLeft(operator, progress, only),
   run: () => runProcedure(operator, progress, only),
 });

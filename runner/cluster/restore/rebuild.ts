@@ -2,9 +2,9 @@
 import type { Manifest, Step } from '../../book/manifest.ts';
 import { findStep, stepById } from '../../book/order.ts';
 import { isComplete } from '../../events.ts';
-import { inRounds } from '../../run/rounds.ts';
-import type { CellRef } from '../../run/subjects.ts';
-import { cellsLeft, type Operator, type Progress, partOf, runSteps, stepsOf } from '../procedure/run.ts';
+import type { CellRef } from '../../run/cells/subjects.ts';
+import { inRounds } from '../../run/series/rounds.ts';
+import { cellsLeft, type DoneKeys, type Operator, partOf, runSteps, stepsOf } from '../procedure/run.ts';
 import { action, inOrder, procedureStage, type Stage } from '../procedure/stages.ts';
 
 /** The name under which a restore notes its progress. */
@@ -21,7 +21,7 @@ export interface RebuildOptions {
 }
 
 /** The whole restore in its order, for both the dry run and the real one. */
-export function rebuild(operator: Operator, progress: Progress, options: RebuildOptions = {}): Stage {
+export function rebuild(operator: Operator, progress: DoneKeys, options: RebuildOptions = {}): Stage {
   const { changeTarget } = options;
   const { before, access, after } = phasesOf(operator, options);
   const procedure = (name: string) => procedureStage(operator, partOf(progress, name));
@@ -44,7 +44,7 @@ export function rebuild(operator: Operator, progress: Progress, options: Rebuild
   );
 }
 
-export const hasUsedOldKeys = (operator: Operator, progress: Progress): boolean =>
+export const hasUsedOldKeys = (operator: Operator, progress: DoneKeys): boolean =>
   cellsLeft(operator, partOf(progress, `${FILL}-begin`)).length === 0;
 
 /**

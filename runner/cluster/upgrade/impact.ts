@@ -1,7 +1,7 @@
 /** What an edition of the book, or a plan, that has changed since makes `kfs run` do again, and what that interrupts. */
 import type { Manifest } from '../../book/manifest.ts';
 import type { Cell } from '../../events.ts';
-import { keyOf } from '../../run/subjects.ts';
+import { keyOf } from '../../run/cells/subjects.ts';
 
 /** A list longer than this is cut, so that the machines and services below it stay on the screen. */
 const SHOWN = 12;

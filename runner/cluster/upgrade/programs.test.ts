@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Plan } from '../../plan/plan.ts';
-import { keyOf } from '../../run/subjects.ts';
+import { keyOf } from '../../run/cells/subjects.ts';
 import type { Simulation } from '../../run/testing/simulation.ts';
 import { unsaved } from '../procedure/run.ts';
 import { operatorOf } from '../procedure/testing/operator.ts';

@@ -2,8 +2,8 @@
 import type { Step } from '../../book/manifest.ts';
 import { stepById } from '../../book/order.ts';
 import type { Cell } from '../../events.ts';
-import { keyOf } from '../../run/subjects.ts';
-import { type Operator, type Progress, partOf, stepsOf, unsaved } from '../procedure/run.ts';
+import { keyOf } from '../../run/cells/subjects.ts';
+import { type DoneKeys, type Operator, partOf, stepsOf, unsaved } from '../procedure/run.ts';
 import { action, cellStage, inOrder, orElse, procedureStage, type Stage } from '../procedure/stages.ts';
 import { type Change, minorsUp } from './versions.ts';
 import { buildVariable } from './work.ts';
@@ -24,7 +24,7 @@ export const drains = (upgrade: Upgrade): boolean => minorsOfKubernetes(upgrade)
 /** `beforeChange` is called when all tests have passed, before the first machine changes. */
 export function upgradePrograms(
   operator: Operator,
-  progress: Progress,
+  progress: DoneKeys,
   upgrade: Upgrade,
   beforeChange: () => void,
 ): Stage {
@@ -49,7 +49,7 @@ export function upgradePrograms(
 }
 
 /** No program may be newer than the API servers. An ordinary step of `upgrade-down` brings its chapter up to there. */
-function downFirst(operator: Operator, progress: Progress, upgrade: Upgrade, work: Cell[]) {
+function downFirst(operator: Operator, progress: DoneKeys, upgrade: Upgrade, work: Cell[]) {
   const manifest = operator.runner.manifest();
   const listed = stepsOf(operator, 'upgrade-down').map(id => stepById(manifest, id));
   const upTo = (last: Step) =>
@@ -74,7 +74,7 @@ function downFirst(operator: Operator, progress: Progress, upgrade: Upgrade, wor
 }
 
 /** The cells in order. Some restarts need something before or after them, for one machine at a time. */
-function withPrecautions(operator: Operator, progress: Progress, upgrade: Upgrade, cells: Cell[]): Stage {
+function withPrecautions(operator: Operator, progress: DoneKeys, upgrade: Upgrade, cells: Cell[]): Stage {
   const procedure = (name: string, { subject }: Cell) => procedureStage(operator, unsaved(name), subject);
   const onEmptyNode = (cell: Cell): Stage => {
     const isDone = cell.status === 'done' && (upgrade.back || progress.has(keyOf(cell)));

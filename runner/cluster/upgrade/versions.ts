@@ -1,9 +1,9 @@
 /** Which versions an upgrade changes, and which changes it refuses. */
 import { KfsError } from '../../../base/errors.ts';
 import { COMPONENTS } from '../../plan/versions.ts';
-import type { Cells } from '../../run/derive.ts';
-import { latest } from '../../run/fold.ts';
-import type { Book } from '../../run/subjects.ts';
+import type { Cells } from '../../run/cells/derive.ts';
+import { latest } from '../../run/cells/fold.ts';
+import type { Book } from '../../run/cells/subjects.ts';
 
 export type Versions = Record<string, string>;
 

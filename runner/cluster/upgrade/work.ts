@@ -1,10 +1,10 @@
 /** The cells that an upgrade runs again. */
 import type { Step } from '../../book/manifest.ts';
 import type { Cell } from '../../events.ts';
-import type { Cells } from '../../run/derive.ts';
-import { latest } from '../../run/fold.ts';
-import { expand } from '../../run/selection.ts';
-import { type Book, type CellRef, keyOf } from '../../run/subjects.ts';
+import type { Cells } from '../../run/cells/derive.ts';
+import { latest } from '../../run/cells/fold.ts';
+import { type Book, type CellRef, keyOf } from '../../run/cells/subjects.ts';
+import { expand } from '../../run/series/selection.ts';
 import { type Change, versionVariable } from './versions.ts';
 
 /** Steps with these pass the mirror or the plan on, so another version may leave their copies behind. */

@@ -2,9 +2,9 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import sirv from 'sirv';
 import { listen } from '../../../software/listen.ts';
-import { grubStart, ipxeFirst, ipxeStart, type Place } from './scripts.ts';
+import { type BootServer, grubStart, ipxeFirst, ipxeStart } from './scripts.ts';
 
-export interface FileServerOptions extends Place {
+export interface FileServerOptions extends BootServer {
   /** Folder with vmlinuz and initrd. */
   folder: string;
   /** The kernel's arguments. */

@@ -8,9 +8,9 @@
 import { isIPv4 } from 'node:net';
 import { KfsError } from '../../../base/errors.ts';
 import { type Expected, expectedHosts } from './expected.ts';
-import { authority, type Place } from './scripts.ts';
+import { authority, type BootServer } from './scripts.ts';
 
-export interface ProxyOptions extends Place {
+export interface ProxyOptions extends BootServer {
   /** CIDR of the machines' network. */
   subnet: string;
 }
@@ -37,7 +37,7 @@ export function dhcpConfig(options: ProxyOptions, expected: Expected): string {
 //#endregion
 
 /** `loaders` is the folder of the boot loaders, with a name that needs no quotes. */
-export const tftpConfig = ({ address }: Place, loaders: string): string =>
+export const tftpConfig = ({ address }: BootServer, loaders: string): string =>
   text([...COMMON, `listen-address=${address}`, 'enable-tftp', `tftp-root=${loaders}`]);
 
 const text = (lines: string[]): string => `${lines.join('\n')}\n`;

@@ -11,10 +11,10 @@ import { type Dnsmasq, startDnsmasq } from './dnsmasq.ts';
 import { type Expected, isExpected } from './expected.ts';
 import { serveStartFiles } from './files.ts';
 import { dhcpConfig, tftpConfig } from './proxy.ts';
-import { GRUB_FIRST_PATH, grubFirst, type Place } from './scripts.ts';
+import { type BootServer, GRUB_FIRST_PATH, grubFirst } from './scripts.ts';
 import { tellerOf } from './tell.ts';
 
-export interface StartOptions extends Place {
+export interface StartOptions extends BootServer {
   /** CIDR of the machines' network. */
   subnet: string;
   /** Folder with vmlinuz and initrd. */

@@ -1,7 +1,7 @@
 /** At which chapter's end a run can begin. Pure. */
 import type { Manifest } from '../../book/manifest.ts';
-import { chosenSteps } from '../../run/chosen.ts';
 import type { Selection } from '../../run/runner.ts';
+import { chosenSteps } from '../../run/series/chosen.ts';
 import type { ChapterEnd } from './keys.ts';
 
 /**

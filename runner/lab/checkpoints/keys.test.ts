@@ -90,7 +90,7 @@ test('a change to the image of the machines runs their installation and all afte
   for (const module of [
     'runner/cli/commands/run.ts',
     'runner/lab/checkpoints/chapters.ts',
-    'runner/run/series.ts',
+    'runner/run/series/series.ts',
   ])
     appendFileSync(join(program, module), '\n');
   assert.deepEqual(changed(), [], 'how steps are run is no part of what they do');

@@ -8,8 +8,8 @@ import { hash } from 'node:crypto';
 import type { Manifest, Step } from '../../book/manifest.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { contentsOf } from '../../plan/variables.ts';
+import { Book, hostOf } from '../../run/cells/subjects.ts';
 import { inputsOf } from '../../run/environment.ts';
-import { Book, hostOf } from '../../run/subjects.ts';
 import { CHECKOUT, type StatePaths } from '../../state.ts';
 import { digestOfProgram } from './program.ts';
 

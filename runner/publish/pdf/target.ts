@@ -4,8 +4,8 @@ import { open, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { slug } from 'github-slugger';
 import { KfsError } from '../../../base/errors.ts';
-import { shownOutline } from '../../../components/site/outline.ts';
-import { readBook } from '../../book/compile.ts';
+import { readOutline } from '../../book/compile.ts';
+import { titleOfBook } from '../../book/outline.ts';
 
 /** The file that the user named, or one in the current directory by the book's title: `kubernetes-from-scratch.pdf`. */
 export async function targetFile(book: string, named?: string): Promise<string> {
@@ -16,7 +16,7 @@ export async function targetFile(book: string, named?: string): Promise<string> 
 
 /** The book's title as the name of a file, without an extension. */
 export const fileNameOf = async (book: string): Promise<string> =>
-  slug(shownOutline(book, await readBook(book)).title) || 'book';
+  slug(titleOfBook((await readOutline(book)).outline)) || 'book';
 
 export const isPdf = async (file: string): Promise<boolean> =>
   (await stat(file)).isFile() && (await beginning(file)) === '%PDF-';

@@ -2,8 +2,8 @@
 import type { JournalEvent } from '../../events.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { statePaths } from '../../state.ts';
+import type { Book } from '../cells/subjects.ts';
 import { inputsOf } from '../environment.ts';
-import type { Book } from '../subjects.ts';
 
 /** A journal in which each cell was run once, in the book's order. `seen`: identities of machines that were seen before. */
 export function everythingDone(

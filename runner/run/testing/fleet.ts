@@ -4,8 +4,8 @@ import type { CellStatus, Outcome } from '../../events.ts';
 import { openJournal } from '../../journal/journal.ts';
 import type { Plan } from '../../plan/plan.ts';
 import type { StatePaths } from '../../state.ts';
+import { Book } from '../cells/subjects.ts';
 import { inputsOf } from '../environment.ts';
-import { Book } from '../subjects.ts';
 
 const OUTCOMES: Partial<Record<CellStatus, Outcome>> = {
   done: 'done',

@@ -6,17 +6,17 @@ import type { Recorded } from '../../journal/journal.ts';
 import type { Machine } from '../../machine/machine.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { statePaths } from '../../state.ts';
+import { unprovenNeed } from '../attempt/unproven-need.ts';
+import { Cells } from '../cells/derive.ts';
+import { type Book, hostOf, keyOf } from '../cells/subjects.ts';
 import { Core } from '../core.ts';
-import { Cells } from '../derive.ts';
 import { inputsOf } from '../environment.ts';
 import { Hosts } from '../hosts.ts';
-import { joining } from '../joining.ts';
-import { inRounds, type Obstacle } from '../rounds.ts';
 import type { RunRequest, RunResult, Selection } from '../runner.ts';
-import { runSeries } from '../series.ts';
-import { type Book, hostOf, keyOf } from '../subjects.ts';
+import { joining } from '../series/joining.ts';
+import { inRounds, type Obstacle } from '../series/rounds.ts';
+import { runSeries } from '../series/series.ts';
 import { interrupts } from '../turns.ts';
-import { unprovenNeed } from '../unproven-need.ts';
 
 const WELL = { capture: async () => ({ status: 0, output: '', timedOut: false }) } as unknown as Machine;
 

@@ -2,9 +2,9 @@
 import type { Manifest, Step } from '../../book/manifest.ts';
 import type { Cell, JournalEvent, Outcome, RunMode } from '../../events.ts';
 import type { Plan } from '../../plan/plan.ts';
-import { Cells } from '../derive.ts';
-import { History } from '../history.ts';
-import { Book } from '../subjects.ts';
+import { Cells } from '../cells/derive.ts';
+import { History } from '../cells/history.ts';
+import { Book } from '../cells/subjects.ts';
 
 export interface Told {
   subject?: string;

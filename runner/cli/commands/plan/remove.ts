@@ -2,7 +2,7 @@
 
 import type { Command } from 'commander';
 import { removeMachines } from '../../../cluster/remove.ts';
-import { obstacleInWords } from '../../../run/rounds.ts';
+import { obstacleInWords } from '../../../run/series/rounds.ts';
 import { globals, teller } from '../../context.ts';
 import { EXIT } from '../../exit.ts';
 

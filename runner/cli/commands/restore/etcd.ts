@@ -3,8 +3,8 @@ import type { Command } from 'commander';
 import { chooseBackup } from '../../../cluster/backup/catalog.ts';
 import { chooseForSteps } from '../../../cluster/restore/workstation.ts';
 import { globals } from '../../context.ts';
+import { type ProcedureFlags, runCommand, withProcedureOptions } from '../../procedure.ts';
 import { openSession, warnIfIncomplete } from '../backup/session.ts';
-import { type ProcedureFlags, runCommand, withProcedureOptions } from '../procedure/operate.ts';
 
 const HELP = `
 All machines with the roles etcd and control must be on. The command refuses

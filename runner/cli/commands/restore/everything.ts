@@ -19,17 +19,17 @@ import {
 import { loadPlan } from '../../../plan/load.ts';
 import { ofLab } from '../../../plan/plan.ts';
 import { type Globals, globals, teller } from '../../context.ts';
-import { interruptible } from '../../terminal/interruptible.ts';
-import { printResult } from '../../terminal/result.ts';
-import { DRY_RUN, FROM, nameOf, warnIfIncomplete } from '../backup/session.ts';
-import { reporter } from '../lab/print.ts';
 import {
   assertFinished,
   operate,
   type ProcedureFlags,
   printCells,
   withProcedureOptions,
-} from '../procedure/operate.ts';
+} from '../../procedure.ts';
+import { interruptible } from '../../terminal/interruptible.ts';
+import { printResult } from '../../terminal/result.ts';
+import { DRY_RUN, FROM, nameOf, warnIfIncomplete } from '../backup/session.ts';
+import { reporter } from '../lab/print.ts';
 import { readyLab } from '../run/lab-ready.ts';
 import { printOutcomes } from './outcomes.ts';
 import { askFor, BACKUPS_PASSPHRASE, KEYS_PASSPHRASE, type PassphraseFlags } from './passphrases.ts';

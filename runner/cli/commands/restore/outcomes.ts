@@ -3,8 +3,8 @@ import { stripVTControlCharacters } from 'node:util';
 import { hasAllData, isWorkload, type Outcome } from '../../../cluster/restore/report.ts';
 import type { Globals } from '../../context.ts';
 import { EXIT } from '../../exit.ts';
+import { printLine } from '../../procedure.ts';
 import { table } from '../../terminal/table.ts';
-import { printLine } from '../procedure/operate.ts';
 
 export function printOutcomes(context: Globals, backup: string, outcomes: Outcome[]): void {
   const rows = outcomes.map(({ kind, name, back, detail }) => [

@@ -9,12 +9,12 @@ import { awaitWorkloads } from '../../../cluster/restore/watch.ts';
 import { discardRehearsal } from '../../../lab/rehearsal.ts';
 import { loadPlan } from '../../../plan/load.ts';
 import { globals, teller } from '../../context.ts';
+import { assertFinished, operate, type ProcedureFlags, withProcedureOptions } from '../../procedure.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
 import { printResult } from '../../terminal/result.ts';
 import { FROM, nameOf, warnIfIncomplete } from '../backup/session.ts';
 import { reporter } from '../lab/print.ts';
 import { whole } from '../lab/quirks.ts';
-import { assertFinished, operate, type ProcedureFlags, withProcedureOptions } from '../procedure/operate.ts';
 import { printOutcomes } from './outcomes.ts';
 import { askFor, BACKUPS_PASSPHRASE, KEYS_PASSPHRASE, type PassphraseFlags } from './passphrases.ts';
 

@@ -3,8 +3,8 @@ import { duration } from '../../../../base/duration.ts';
 import { KfsError } from '../../../../base/errors.ts';
 import { openRunner } from '../../../cluster/open.ts';
 import { type ChapterCheckpoints, holdsAgain } from '../../../lab/checkpoints/chapters.ts';
-import { chosenSteps } from '../../../run/chosen.ts';
 import type { Runner, Selection } from '../../../run/runner.ts';
+import { chosenSteps } from '../../../run/series/chosen.ts';
 import { type Globals, paint } from '../../context.ts';
 
 const say = (text: string): void => void process.stderr.write(`${text}\n`);

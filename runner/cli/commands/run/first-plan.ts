@@ -7,9 +7,9 @@ import { KfsError } from '../../../../base/errors.ts';
 import type { Step } from '../../../book/manifest.ts';
 import { loadPlan } from '../../../plan/load.ts';
 import type { Plan } from '../../../plan/plan.ts';
-import { chosenSteps } from '../../../run/chosen.ts';
+import { subjectsOfStep } from '../../../run/cells/subjects.ts';
 import type { Runner, Selection } from '../../../run/runner.ts';
-import { subjectsOfStep } from '../../../run/subjects.ts';
+import { chosenSteps } from '../../../run/series/chosen.ts';
 import { CHECKOUT } from '../../../state.ts';
 import type { Globals } from '../../context.ts';
 

@@ -4,9 +4,9 @@ import { KfsError } from '../../../../base/errors.ts';
 import { MEANINGS } from '../../../book/conditions.ts';
 import type { Step } from '../../../book/manifest.ts';
 import { assertKnown } from '../../../cluster/open.ts';
-import { chosenSteps } from '../../../run/chosen.ts';
+import { subjectsOfStep, unmetCondition } from '../../../run/cells/subjects.ts';
 import type { Runner, Selection } from '../../../run/runner.ts';
-import { subjectsOfStep, unmetCondition } from '../../../run/subjects.ts';
+import { chosenSteps } from '../../../run/series/chosen.ts';
 import { assertMachines, sortWords, type Words } from '../../machine-words.ts';
 
 export interface Asked {

@@ -20,9 +20,9 @@ import { copiesOf, workOf } from '../../../cluster/upgrade/work.ts';
 import { machineNamed } from '../../../machine/named.ts';
 import { loadPlan } from '../../../plan/load.ts';
 import type { Plan } from '../../../plan/plan.ts';
-import { withCells } from '../../../run/read-cells.ts';
+import { withCells } from '../../../run/cells/read-cells.ts';
 import type { Globals } from '../../context.ts';
-import { assertFinished, operate, printLine } from '../procedure/operate.ts';
+import { assertFinished, operate, printLine } from '../../procedure.ts';
 import { announce, type UpgradeFlags } from './show.ts';
 
 export async function os(context: Globals, flags: UpgradeFlags): Promise<void> {

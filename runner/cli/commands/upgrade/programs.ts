@@ -26,9 +26,9 @@ import { assertHere } from '../../../journal/handover.ts';
 import { planDigest, savePlan } from '../../../plan/edit.ts';
 import { loadPlan, readPlanText } from '../../../plan/load.ts';
 import type { Plan } from '../../../plan/plan.ts';
-import { withCells } from '../../../run/read-cells.ts';
+import { withCells } from '../../../run/cells/read-cells.ts';
 import type { Globals } from '../../context.ts';
-import { assertFinished, operate, printLine } from '../procedure/operate.ts';
+import { assertFinished, operate, printLine } from '../../procedure.ts';
 import { announce, type UpgradeFlags } from './show.ts';
 
 export async function programs(context: Globals, flags: UpgradeFlags): Promise<void> {

@@ -1,9 +1,9 @@
 /** What both kinds of upgrade print before their first step. */
 import type { Stage } from '../../../cluster/procedure/stages.ts';
 import type { Globals } from '../../context.ts';
+import { type ProcedureFlags, printLine } from '../../procedure.ts';
 import { printResult } from '../../terminal/result.ts';
 import { table } from '../../terminal/table.ts';
-import { type ProcedureFlags, printLine } from '../procedure/operate.ts';
 
 export interface UpgradeFlags extends ProcedureFlags {
   back?: boolean;

@@ -1,6 +1,6 @@
 /** Runs procedures in a simulation. */
 
-import { keyOf } from '../../../run/subjects.ts';
+import { keyOf } from '../../../run/cells/subjects.ts';
 import type { Simulation } from '../../../run/testing/simulation.ts';
 import type { Operator } from '../run.ts';
 

@@ -1,0 +1,120 @@
+/** What all commands share that run a procedure of the book: their options, the runner, and the way they end. */
+import type { Command } from 'commander';
+import { KfsError } from '../../base/errors.ts';
+import { findStep } from '../book/order.ts';
+import { openOrAttach } from '../cluster/open.ts';
+import { ProcedureProgress } from '../cluster/procedure/progress.ts';
+import { cellsLeft, type Operator, runProcedure } from '../cluster/procedure/run.ts';
+import { assertHere } from '../journal/handover.ts';
+import { loadPlan } from '../plan/load.ts';
+import { buildRecord } from '../publish/record-file.ts';
+import type { CellRef } from '../run/cells/subjects.ts';
+import { type Obstacle, obstacleInWords } from '../run/series/rounds.ts';
+import type { Globals } from './context.ts';
+import { reportFile } from './terminal/report-file.ts';
+import { printResult } from './terminal/result.ts';
+import { showSeries } from './terminal/series.ts';
+import { table } from './terminal/table.ts';
+
+export interface ProcedureFlags {
+  dryRun?: boolean;
+  record?: string;
+  verbose?: boolean;
+}
+
+export const withProcedureOptions = (command: Command): Command =>
+  command
+    .option('--dry-run', 'list the steps that would run')
+    .option('--verbose', 'show the output of all steps, not only of failed ones')
+    .option('--record <file>', 'write the record of this run (see kfs record --help)');
+
+/** `destroy` names the machines whose disks the steps may erase. */
+export async function operate<T>(
+  context: Globals,
+  { record, verbose = false, destroy = [] }: ProcedureFlags & { destroy?: string[] },
+  work: (operator: Operator) => Promise<T>,
+): Promise<T> {
+  assertHere(context.paths.journal);
+  loadPlan(context.paths.plan);
+  const writeRecord = record === undefined ? undefined : reportFile(record);
+  const runner = await openOrAttach(context);
+  const recorder = writeRecord && buildRecord(runner);
+  if (recorder) runner.subscribe(recorder.event);
+  let after = '';
+  runner.subscribe(event => {
+    if (event.type === 'run.started') after = findStep(runner.manifest(), event.step)?.chapter ?? '';
+  });
+  try {
+    return await work({
+      runner,
+      run: (selection, mode) =>
+        showSeries(
+          runner,
+          selection,
+          { mode, destroy, keepGoing: mode === 'check' },
+          { verbose, part: { after } },
+          context,
+        ),
+    });
+  } finally {
+    writeRecord?.(`${JSON.stringify(recorder?.end(), null, 1)}\n`);
+    await runner.close();
+  }
+}
+
+export function printCells(context: Globals, cells: CellRef[]): void {
+  const rows = [...Map.groupBy(cells, ({ step }) => step)].map(([step, its]) => [
+    step,
+    its.map(({ subject }) => subject).join(' '),
+  ]);
+  printResult(context, { dryRun: true, cells }, `${table(rows)}These steps would run. Nothing ran now.`);
+}
+
+/** `what` is the work in a few words, such as "the renewal". */
+export function assertFinished(obstacle: Obstacle | undefined, what: string): void {
+  if (!obstacle) return;
+  const isStopped = obstacle.kind === 'stopped';
+  throw new KfsError(
+    isStopped ? 'interrupted' : 'step-failed',
+    `${what} isn't finished: ${obstacleInWords(obstacle)}`,
+    {
+      next: `${isStopped ? 'to go on,' : 'correct that, then'} run the same command again`,
+    },
+  );
+}
+
+export interface Procedure {
+  name: string;
+  what: string;
+  /** The last line. */
+  done: string;
+  /** What it works on. An interrupted run goes on only if this is the same. */
+  about?: string;
+  /** Leaves the other machines alone. */
+  only?: string;
+  /** Runs before the steps, unless it's a dry run. */
+  prepare?(): void | Promise<void>;
+  /** Runs after the steps, and throws if `done` would be untrue. */
+  verify?(): void;
+}
+
+export async function runCommand(
+  context: Globals,
+  flags: ProcedureFlags & { destroy?: string[] },
+  { name, what, done, about, only, prepare, verify }: Procedure,
+): Promise<void> {
+  await operate(context, flags, async operator => {
+    const progress = new ProcedureProgress(context.paths, name).begin(about);
+    if (flags.dryRun) return printCells(context, cellsLeft(operator, progress, only));
+    await prepare?.();
+    assertFinished(await runProcedure(operator, progress, only), what);
+    progress.finish();
+    verify?.();
+    printLine(context, { procedure: name, done: true }, done);
+  });
+}
+
+/** With `--json`, the result is one more line after the events of the steps. */
+export function printLine({ json }: Globals, value: object, text: string): void {
+  process.stdout.write(`${json ? JSON.stringify(value) : text}\n`);
+}

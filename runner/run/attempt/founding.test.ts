@@ -1,0 +1,60 @@
+/** The first machine must not found a second cluster while the members of the first one are off. */
+import assert from 'node:assert/strict';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { KfsError } from '../../../base/errors.ts';
+import { testBook, testPlan } from '../testing/book.ts';
+import { openDesk, sideMachine, stateDir } from '../testing/desk.ts';
+
+const book = (more = '') =>
+  testBook({
+    a: { 'step:found': { on: 'first', founds: 'db', text: `touch data\n${more}`, check: 'test -e data\n' } },
+    b: { 'step:start': { on: 'all', restarts: ['db'], text: 'touch started\n', check: 'test -e started\n' } },
+  });
+
+/** n1 has founded the cluster, and n2 is a member. A machine without an entry in `disks` is off. */
+async function cluster(t: TestContext) {
+  const paths = stateDir(t);
+  const disks: Record<string, string | undefined> = { n1: 'first', n2: 'second' };
+  const machines = (name: string) => {
+    if (name === 'workstation') return null;
+    const machine = sideMachine(paths, name);
+    const ask = machine.facts.bind(machine);
+    const facts = async () => {
+      const machineId = disks[name];
+      if (!machineId) throw new KfsError('machine-unreachable', `${name} is off`);
+      return { ...(await ask()), machineId };
+    };
+    return Object.assign(machine, { facts });
+  };
+  const desk = await openDesk(t, { manifest: book(), plan: testPlan(['etcd'], ['etcd']), paths, machines });
+  const results = await desk.runner.series({ what: [] }, { by: 'test', mode: 'run' });
+  assert.deepEqual(new Set(results.map(({ outcome }) => outcome)), new Set(['done']));
+  disks.n2 = undefined;
+  return { desk, disks, data: join(paths.root, 'side', 'n1', 'data') };
+}
+
+test('a replaced first machine founds nothing while a member is off, but may join or start over', async t => {
+  const { desk, disks, data } = await cluster(t);
+  disks.n1 = 'blank';
+  rmSync(data);
+  for (const mode of ['run', 'force'] as const) {
+    const { outcome, reason } = await desk.run('found', 'n1', { mode });
+    assert.equal(outcome, 'refused');
+    assert.match(reason, /^db already has a cluster on n2, so n1 must not found a second one/);
+  }
+  assert.ok(!existsSync(data));
+  writeFileSync(data, '');
+  assert.equal((await desk.run('found', 'n1')).outcome, 'proven', 'it has joined');
+  rmSync(data);
+  assert.equal((await desk.run('found', 'n1')).outcome, 'refused', 'it has lost its data');
+  disks.n2 = 'blank too';
+  assert.equal((await desk.run('found', 'n1')).outcome, 'done', 'all machines start over');
+});
+
+test("a new edition's step still runs on the founder", async t => {
+  const { desk } = await cluster(t);
+  desk.runner.setManifest(book('true\n'));
+  assert.equal((await desk.run('found', 'n1')).outcome, 'done');
+});

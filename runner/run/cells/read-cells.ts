@@ -1,0 +1,35 @@
+/** The state of every cell for those who only look; also while a runner works in the same directory. */
+import type { Manifest, Step } from '../../book/manifest.ts';
+import type { Cell } from '../../events.ts';
+import { readJournal } from '../../journal/read-journal.ts';
+import type { Plan } from '../../plan/plan.ts';
+import type { StatePaths } from '../../state.ts';
+import { inputsOf } from '../environment.ts';
+import { Cells } from './derive.ts';
+import { History } from './history.ts';
+import { Book } from './subjects.ts';
+
+interface Sources {
+  manifest: Manifest;
+  plan: Plan | null;
+  paths: StatePaths;
+}
+
+export const readCells = (options: Sources): Cell[] => withCells(options, cells => cells.all());
+
+/** The cells can be asked only until `use` returns. */
+export function withCells<T>(options: Sources, use: (cells: Cells, book: Book) => T): T {
+  const journal = readJournal(options.paths);
+  try {
+    const book = new Book(options.manifest, options.plan);
+    const cells = new Cells({
+      book,
+      history: new History(journal.events()),
+      inputs: inputsOf(options.plan, options.paths),
+      text: digest => journal.text(digest) as Step | undefined,
+    });
+    return use(cells, book);
+  } finally {
+    journal.close();
+  }
+}

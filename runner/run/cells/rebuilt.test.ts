@@ -1,0 +1,149 @@
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { before, test } from 'node:test';
+import { compileBook } from '../../book/compile.ts';
+import type { Manifest } from '../../book/manifest.ts';
+import { isComplete } from '../../events.ts';
+import { CLUSTER_VARIABLES, WORKSTATION_VARIABLES } from '../../plan/variables.ts';
+import { CHECKOUT } from '../../state.ts';
+import { testPlan } from '../testing/book.ts';
+import { Story } from '../testing/story.ts';
+import { Book } from './subjects.ts';
+
+const PLAN = testPlan(['etcd', 'control', 'storage', 'node']);
+const THREE = testPlan(...PLAN.machines.concat(PLAN.machines, PLAN.machines).map(({ roles }) => roles));
+const BUILDS = [...CLUSTER_VARIABLES, ...WORKSTATION_VARIABLES]
+  .map(({ name }) => name)
+  .filter(name => name.startsWith('KFS_BUILD_'));
+
+/** The steps that install it, and those that start what was installed. */
+const AGAIN: Record<string, string[]> = {
+  KFS_BUILD_KEEPALIVED: [], // only for several machines: see below
+  KFS_BUILD_ALL: ['software-build', 'software-download'],
+  KFS_BUILD_IMAGES: ['base-image-list', 'base-registry-fill', 'base-pause'],
+  KFS_BUILD_ETCD: ['etcd-digests', 'etcd-programs', 'etcd-start', 'storage-ledger'],
+  KFS_BUILD_CONTAINERD: ['base-containerd-digests', 'base-containerd-programs', 'base-containerd-start'],
+  KFS_BUILD_REGISTRY: ['base-registry-digests', 'base-registry-programs', 'base-registry-start'],
+  KFS_BUILD_CRANE: ['base-registry-digests', 'base-registry-programs'],
+  KFS_BUILD_KUBERNETES: [
+    ...['control-digests', 'control-programs', 'control-apiserver', 'control-managers'],
+    ...['node-digests', 'node-programs', 'node-kubelet', 'node-proxy'],
+  ],
+  KFS_BUILD_CNI: ['node-digests', 'node-programs'],
+  KFS_BUILD_COREDNS: ['node-dns'],
+  KFS_BUILD_KUBE_NETWORK_POLICIES: ['node-policies'],
+  KFS_BUILD_METRICS_SERVER: ['node-metrics'],
+  KFS_BUILD_LOCAL_PATH_PROVISIONER: ['storage-provisioner'],
+  KFS_BUILD_CSI_RBD: ['storage-driver-digests', 'storage-driver-unit', 'storage-sidecars'],
+  KFS_BUILD_CSI_SIDECARS: ['storage-snapshot-kinds', 'storage-sidecars'],
+  KFS_BUILD_HELM: [],
+  KFS_BUILD_METALLB: [],
+  KFS_BUILD_TRAEFIK: [],
+};
+
+let book: Manifest;
+before(async () => {
+  book = await compileBook(CHECKOUT);
+});
+
+/** A cluster on which all was done with the first build of everything. */
+function finished(plan = PLAN): { story: Story; stale(): string[] } {
+  const story = new Story(book, plan);
+  story.values(Object.fromEntries(BUILDS.map(name => [name, 'first'])));
+  const places = new Book(book, plan);
+  for (const { id } of book.steps) for (const subject of places.subjects(id)) story.done(id, { subject });
+  const stale = () =>
+    story
+      .cells()
+      .all()
+      .flatMap(({ step, status }) => (isComplete(status) ? [] : [step]));
+  return { story, stale };
+}
+
+test('the same version built anew makes the steps stale that install and start it, and no other', () => {
+  assert.deepEqual(Object.keys(AGAIN).sort(), [...BUILDS].sort());
+  const { story, stale } = finished();
+  assert.deepEqual(stale(), []);
+  for (const name of BUILDS) {
+    story.values({ ...Object.fromEntries(BUILDS.map(each => [each, 'first'])), [name]: 'second' });
+    assert.deepEqual(stale(), AGAIN[name], name);
+  }
+});
+
+test('a rebuilt program that only several machines need is installed and started again on each', () => {
+  const { story, stale } = finished(THREE);
+  assert.deepEqual(stale(), []);
+  const values = Object.fromEntries(BUILDS.map(name => [name, 'first']));
+  story.values({ ...values, KFS_BUILD_KEEPALIVED: 'second' });
+  const onEach = ['scale-keepalived', 'scale-keepalived-digests', 'scale-keepalived-program'];
+  assert.deepEqual(stale().sort(), [...onEach, ...onEach, ...onEach, 'scale-keepalived-build'].sort());
+});
+
+const APPLICATIONS = { door: '10.0.0.210', addresses: '10.0.0.211-10.0.0.219', sites: [] };
+
+test('a rebuilt Traefik, or a new site, repeats only the steps of the front door', () => {
+  const { story, stale } = finished({ ...PLAN, applications: APPLICATIONS });
+  const values = Object.fromEntries(BUILDS.map(name => [name, 'first']));
+  story.values({ ...values, KFS_BUILD_TRAEFIK: 'second' });
+  assert.deepEqual(stale(), ['apps-build', 'apps-images', 'apps-gateway-kinds', 'apps-door']);
+  story.values({ ...values, KFS_SITES: 'photos.home', KFS_SITE_NAMESPACES: 'photos' });
+  assert.deepEqual(stale(), [
+    'apps-door-rights',
+    'apps-certificate',
+    'apps-certificate-status',
+    'apps-door',
+    'apps-names',
+    'apps-names-answer',
+  ]);
+});
+
+test('when these were done again, nothing is left to do', () => {
+  const { story, stale } = finished();
+  story.values(Object.fromEntries(BUILDS.map(name => [name, 'second'])));
+  for (const step of stale()) {
+    const [subject] = new Book(book, PLAN).subjects(step);
+    story.done(step, { subject });
+  }
+  assert.deepEqual(stale(), []);
+});
+
+/** Where the book's programs are on a machine. */
+const PLACES = ['/etc/kfs', '/usr/local/bin', '/opt/cni/bin'];
+
+for (const step of ['etcd', 'base-containerd', 'base-registry', 'control', 'node'].map(
+  name => `${name}-programs`,
+))
+  test(`the check of ${step} fails when one of its programs is another build than the list says`, t => {
+    const machine = mkdtempSync(join(tmpdir(), 'kfs-rebuilt-'));
+    t.after(() => rmSync(machine, { recursive: true }));
+    for (const place of PLACES) mkdirSync(join(machine, place), { recursive: true });
+    const { text } = book.steps.find(({ id }) => id === step)!.check!;
+    const check = PLACES.reduce((script, place) => script.replaceAll(place, join(machine, place)), text);
+    const holds = () => spawnSync('bash', ['-euo', 'pipefail', '-c', check]).status === 0;
+    const lists = new Set([...text.matchAll(/\/etc\/kfs\/([\w-]+)\.SHA256SUMS/g)].map(([, name]) => name!));
+    const install = (build: string, name: string) => {
+      const pinned = readFileSync(join(CHECKOUT, 'software/SHA256SUMS'), 'utf8').match(/\S+$/gm) ?? [];
+      const programs = pinned.filter(path => path.startsWith(`${name}/`)).map(path => basename(path));
+      const folder = join(machine, name === 'cni-plugins' ? '/opt/cni/bin' : '/usr/local/bin');
+      for (const program of programs) writeFileSync(join(folder, program), `${build} of ${program}`);
+      const digest = (program: string) => createHash('sha256').update(`${build} of ${program}`).digest('hex');
+      const sums = programs.map(program => `${digest(program)}  ${program}\n`).join('');
+      writeFileSync(join(machine, `/etc/kfs/${name}.SHA256SUMS`), sums);
+      return () => writeFileSync(join(machine, `/etc/kfs/${name}.SHA256SUMS`), sums);
+    };
+    assert.ok(lists.size > 0);
+    for (const name of lists) install('first', name);
+    assert.equal(holds(), true);
+    for (const name of lists) {
+      const bringNewList = install('second', name);
+      install('first', name);
+      bringNewList();
+      assert.equal(holds(), false, name);
+      install('second', name);
+      assert.equal(holds(), true, name);
+    }
+  });

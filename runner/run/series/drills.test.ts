@@ -1,0 +1,49 @@
+/** Which drills of the real book a selection contains. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { compileBook } from '../../book/compile.ts';
+import type { Role } from '../../plan/plan.ts';
+import { CHECKOUT } from '../../state.ts';
+import type { Selection } from '../runner.ts';
+import { testPlan } from '../testing/book.ts';
+import { Simulation } from '../testing/simulation.ts';
+import { leftOut } from './selection.ts';
+import { preview } from './series.ts';
+
+const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
+const PLAN = testPlan(ALL, ALL, ALL);
+const PAGE = 'many-machines/scale-out-drills';
+const real = new Simulation(await compileBook(CHECKOUT), PLAN);
+const lab = real.under({ ...PLAN, machines: PLAN.machines.map(machine => ({ ...machine, power: 'lab' })) });
+const runs = ({ core }: Simulation, selection: Selection, id: string) =>
+  preview(core, selection).some(({ step }) => step === id);
+const told = ({ core }: Simulation, selection: Selection) => leftOut(core.book, core.cells(), selection);
+
+test('on real machines, the book, a part, and a chapter leave drills out and say so, and in the lab they run', () => {
+  for (const what of [[], ['many-machines'], ['many-machines/scale-out']]) {
+    for (const id of ['drill-cut', 'drill-hung', 'drill-full', 'drill-clock', 'drill-freeze'])
+      assert.deepEqual([runs(real, { what }, id), runs(lab, { what }, id)], [false, true], id);
+    assert.match(told(real, { what }), /Drills are left out.*scale-out-drills.*--drills/);
+    assert.equal(told(lab, { what }), '');
+  }
+});
+
+test("a drill runs by its name, by its page's, or with --drills", () => {
+  for (const selection of [{ what: ['drill-hung'] }, { what: [PAGE] }, { what: [], drills: true }])
+    assert.ok(runs(real, selection, 'drill-hung'));
+});
+
+test("no drill is on a chapter's first page, whose name means the whole chapter", () => {
+  assert.deepEqual(
+    real.core.book.manifest.steps.filter(
+      ({ drill, asked, page, chapter }) => drill && !asked && page === chapter,
+    ),
+    [],
+  );
+});
+
+test("a drill that a real machine can't do is skipped", () => {
+  assert.ok(!runs(real, { what: [PAGE] }, 'drill-freeze'));
+  assert.match(told(real, { what: [PAGE] }), /^Skipped.*drill-freeze/);
+  assert.equal(real.core.cells().cell({ step: 'drill-freeze', subject: 'n1' })?.status, 'skipped');
+});

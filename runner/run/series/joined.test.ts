@@ -1,0 +1,104 @@
+/** What a cluster that is finished has to do again when machines join it. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { compileBook } from '../../book/compile.ts';
+import type { Role } from '../../plan/plan.ts';
+import { CHECKOUT, statePaths } from '../../state.ts';
+import { Cells } from '../cells/derive.ts';
+import { History } from '../cells/history.ts';
+import { needsOf } from '../cells/needs.ts';
+import { Book } from '../cells/subjects.ts';
+import { inputsOf } from '../environment.ts';
+import { CHECK, testBook, testPlan } from '../testing/book.ts';
+import { everythingDone } from '../testing/finished.ts';
+import { Story } from '../testing/story.ts';
+
+const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
+const PATHS = statePaths('/nowhere');
+
+/** Of the whole book these alone: each writes or asks something for every machine there is. */
+const MUST_KNOW = [
+  'trust-services workstation',
+  'trust-ssh workstation',
+  'etcd-alone n1',
+  'ceph-conf n1',
+  'ceph-alone n1',
+  'ceph-settings n1',
+  'ceph-command workstation',
+  'ceph-read-lease n1',
+  'control-kubectl workstation',
+  'node-token workstation',
+  'node-planned workstation',
+  'node-approver n1',
+  'node-dns workstation',
+  'shutdown-unit n1',
+];
+
+test('two more machines in the plan make nothing of the book stale but what must know of them', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const [one, three] = [testPlan(ALL), testPlan(ALL, ALL, ALL)];
+  const before = new Book(manifest, one);
+  const history = new History(everythingDone(before, one));
+  const now = new Cells({ book: new Book(manifest, three), history, inputs: inputsOf(three, PATHS) });
+  const stale = before.cells().filter(ref => now.stale(ref) !== undefined);
+  assert.deepEqual(
+    stale.map(({ step, subject }) => `${step} ${subject}`),
+    MUST_KNOW,
+  );
+});
+
+const LISTING = testBook({
+  a: {
+    'step:list': { ...CHECK, text: 'echo $KFS_MACHINES\n' },
+    'step:after': CHECK,
+  },
+});
+
+test('a longer list of machines makes its own step stale; running it again changes nothing for what stands on it', () => {
+  const story = new Story(LISTING);
+  story.values({ KFS_MACHINES: 'n1' });
+  story.done('list');
+  story.done('after');
+  story.values({ KFS_MACHINES: 'n1 n2 n3' });
+  assert.deepEqual([story.status('list'), story.status('after')], ['stale', 'done']);
+  story.done('list');
+  assert.deepEqual([story.status('list'), story.status('after')], ['done', 'done']);
+});
+
+test('a machine that is another in a list makes stale what stands on the step as well', () => {
+  const story = new Story(LISTING);
+  story.values({ KFS_MACHINES: 'n1 n2' });
+  story.done('list');
+  story.done('after');
+  story.values({ KFS_MACHINES: 'n1 n3' });
+  assert.deepEqual([story.status('list'), story.status('after')], ['stale', 'stale']);
+});
+
+test('a step of the cluster that was done once does not wait for a machine that has joined since', () => {
+  const book = testBook({
+    a: { 'step:key': { ...CHECK, on: 'node' }, 'step:token': { ...CHECK, needs: ['key'] } },
+  });
+  const one = new Story(book, testPlan(['node'], ['node']));
+  const unproven = () => one.cells().unproven(one.step('token'), 'workstation');
+  one.done('key', { subject: 'n1' });
+  assert.deepEqual(unproven(), [{ step: 'key', subject: 'n2' }]);
+  one.done('token');
+  assert.deepEqual(unproven(), []);
+});
+
+test('on a machine that has joined, the shared file system does not wait for the disks, which join Ceph later', async () => {
+  const book = new Book(await compileBook(CHECKOUT), testPlan(ALL, ALL, ALL));
+  const below = new Set<string>();
+  const collect = (id: string, subject: string): void => {
+    for (const { step, ways } of needsOf(book, book.step(id)!, subject))
+      for (const { subject: other } of ways.flat()) {
+        const cell = `${step.id} ${other}`;
+        if (below.has(cell)) continue;
+        below.add(cell);
+        collect(step.id, other);
+      }
+  };
+  collect('ceph-shared-mount', 'n2');
+  assert.ok(below.has('ceph-pool n1'));
+  assert.ok(!below.has('ceph-osd n2'), [...below].join(', '));
+});

@@ -1,0 +1,275 @@
+/** What runs by itself when a machine joins. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { compileBook } from '../../book/compile.ts';
+import type { Manifest } from '../../book/manifest.ts';
+import type { JournalEvent } from '../../events.ts';
+import type { Plan, Role } from '../../plan/plan.ts';
+import { CHECKOUT, statePaths } from '../../state.ts';
+import { Cells } from '../cells/derive.ts';
+import { History } from '../cells/history.ts';
+import { Book, type CellRef, hostOf } from '../cells/subjects.ts';
+import { inputsOf } from '../environment.ts';
+import { CHECK, testBook, testPlan } from '../testing/book.ts';
+import { everythingDone } from '../testing/finished.ts';
+import { joining } from './joining.ts';
+
+const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
+const WORKER: Role[] = ['storage', 'node'];
+
+/** A cluster on which everything was done under one plan, but for some steps or cells, and its plan now. */
+function cluster(
+  manifest: Manifest,
+  before: Plan,
+  now: Plan,
+  except: string[] = [],
+  since: JournalEvent[] = [],
+  seen: Record<string, string> = {},
+) {
+  const done = everythingDone(new Book(manifest, before), before, seen).filter(
+    ({ event }) =>
+      !(
+        'step' in event && [event.step, `${event.step} ${event.subject}`].some(name => except.includes(name))
+      ),
+  );
+  const history = new History([
+    ...done,
+    ...since.map((event, index) => ({ seq: done.length * 2 + index, event })),
+  ]);
+  const cellsUnder = (book: Book) =>
+    new Cells({ book, history, inputs: inputsOf(book.plan, statePaths('/nowhere')) });
+  const book = new Book(manifest, now);
+  return { book, history, cellsUnder, cells: () => cellsUnder(book) };
+}
+
+/** On the workstation. */
+function failedRun(step: string): JournalEvent[] {
+  const fields = { kind: 'step', digest: '', inputs: {}, mode: 'run', by: 'cli' };
+  const started = { type: 'run.started', at: 1, run: 'r', step, subject: 'workstation' };
+  return [
+    { ...started, identity: 'workstation', ...fields },
+    { type: 'run.finished', at: 2, run: 'r', outcome: 'failed', reason: 'exit status 1' },
+  ] as unknown as JournalEvent[];
+}
+
+const told = (cells: CellRef[]) => cells.map(({ step, subject }) => `${step} ${subject}`);
+
+test('a worker gets what the other machines have, and no finished machine is touched but by what lists them all', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, WORKER)];
+  const cells = told(joining(cluster(manifest, three, four), ['n4']).cells);
+  for (const step of ['trust-machines', 'os-config', 'os-install', 'ceph-osd', 'node-kubelet'])
+    assert.ok(cells.includes(`${step} n4`), step);
+  for (const step of ['trust-ssh', 'node-token']) assert.ok(cells.includes(`${step} workstation`), step);
+  assert.ok(!cells.some(cell => cell.startsWith('etcd-start ')), 'it has no role for that');
+  assert.ok(!cells.includes('os-stick workstation'), 'no person is there who would use a stick');
+  assert.ok(!cells.includes('scale-gone workstation'), 'an event of the past is over');
+  const others = cells.filter(cell => !cell.endsWith(' n4') && !cell.endsWith(' workstation'));
+  assert.ok(others.length < 12, others.join(', '));
+});
+
+test('a stick that could not be made holds up no machine that installed itself, and nobody is asked to install another', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, WORKER)];
+  const at = cluster(manifest, three, four, [], failedRun('os-stick'));
+  assert.equal(at.cells().cell({ step: 'os-stick', subject: 'workstation' })?.status, 'failed');
+  const cells = told(joining(at, ['n4']).cells);
+  assert.deepEqual(
+    cells.filter(cell => cell.startsWith('os-install ')),
+    ['os-install n4'],
+  );
+  const contact = at.book.step('os-first-contact')!;
+  assert.deepEqual(told(at.cells().unproven(contact, 'n4')), ['os-config n4', 'os-install n4']);
+});
+
+test('beside a new machine, one that comes back with a blank disk gets everything again', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const [four, five] = [testPlan(ALL, ALL, ALL, WORKER), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
+  const blank = { type: 'machine.seen', at: 0, machine: 'n4', identity: 'blank', bootId: '' } as const;
+  const at = cluster(manifest, four, five, [], [blank], { n4: 'former' });
+  const cells = told(joining(at, ['n4', 'n5']).cells);
+  for (const cell of ['ceph-osd n4', 'ceph-osd n5', 'node-token workstation', 'node-approver n1'])
+    assert.ok(cells.includes(cell), cell);
+});
+
+test('a machine that comes back gets a valid token, although the plan is the same', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const four = testPlan(ALL, ALL, ALL, WORKER);
+  const blank = { type: 'machine.seen', at: 0, machine: 'n4', identity: 'blank', bootId: '' } as const;
+  // Also in a cluster from an edition that didn't have the step.
+  for (const except of [[], ['node-token-again']]) {
+    const at = cluster(manifest, four, four, except, [blank], { n4: 'former' });
+    assert.ok(told(joining(at, ['n4']).cells).includes('node-token-again n4'));
+    assert.deepEqual(at.cells().unproven(at.book.step('node-approver')!, 'n1'), []);
+  }
+});
+
+test('a blank first machine joins the others, without the experiments, and waits for nothing that is left out', async () => {
+  const three = testPlan(ALL, ALL, ALL);
+  const blank = { type: 'machine.seen', at: 0, machine: 'n1', identity: 'blank', bootId: '' } as const;
+  const at = cluster(await compileBook(CHECKOUT), three, three, [], [blank], { n1: 'former' });
+  const refs = joining(at, ['n1']).cells;
+  const cells = told(refs);
+  for (const step of ['etcd-first-again', 'ceph-first-again', 'storage-block-image'])
+    assert.ok(cells.includes(`${step} n1`), step);
+  for (const step of ['node-reboot', 'storage-more-by-hand']) assert.ok(!cells.includes(`${step} n1`), step);
+  const needed = told(refs.flatMap(({ step, subject }) => at.cells().unproven(at.book.step(step)!, subject)));
+  assert.deepEqual(
+    needed.filter(cell => !cells.includes(cell)),
+    [],
+  );
+});
+
+test('a new machine with the name of one that was taken out is as new to the others', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, WORKER)];
+  const former = { n4: 'former' };
+  const at = cluster(manifest, three, four, [], [], former);
+  const once = everythingDone(new Book(manifest, four), four, former);
+  once.forEach(({ event }, index) => {
+    at.history.add(1e6 + index, 'run' in event ? { ...event, run: `once-${event.run}` } : event);
+  });
+  everythingDone(new Book(manifest, three), three).forEach(({ event }, index) => {
+    at.history.add(2e6 + index, 'run' in event ? { ...event, run: `again-${event.run}` } : event);
+  });
+  at.history.add(3e6, { type: 'machine.seen', at: 0, machine: 'n4', identity: 'new', bootId: '' });
+  const cells = told(joining(at, ['n4']).cells);
+  for (const cell of ['ceph-osd n4', 'node-token workstation', 'node-approver n1'])
+    assert.ok(cells.includes(cell), cell);
+});
+
+test('machines that join the first one get what new machines and the reserves need, and nothing else', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const at = cluster(manifest, testPlan(ALL), testPlan(ALL, ALL, ALL));
+  const cells = told(joining(at, ['n2', 'n3']).cells);
+  for (const step of ['etcd-join', 'ceph-admin-key', 'ceph-monitor-join'])
+    assert.ok(cells.includes(`${step} n3`), step);
+  for (const cell of ['scale-etcd-first n1', 'scale-api-first n2']) assert.ok(cells.includes(cell), cell);
+  const ofChapters = (pattern: RegExp) =>
+    cells.filter(cell => pattern.test(at.book.step(cell.split(' ')[0]!)!.chapter));
+  assert.equal(ofChapters(/^many-machines\//).at(-1), `${manifest.hooks.reserves} n1`);
+  // The shutdown works with one machine, too, so this reader has it.
+  assert.deepEqual(ofChapters(/^(?!one-machine\/|many-machines\/scale-out$)/), [
+    'shutdown-unit n1',
+    'shutdown-unit n2',
+    'shutdown-unit n3',
+  ]);
+});
+
+const BOOK = testBook({
+  a: {
+    'step:list': { ...CHECK, text: 'echo $KFS_MACHINES\n' },
+    'step:install': { ...CHECK, on: 'all', handsMs: 60_000 },
+    'step:tune': { ...CHECK, on: 'all' },
+    'event:unplug': { ...CHECK, on: 'all', handsMs: 60_000 },
+    'step:later': { ...CHECK, on: 'all' },
+  },
+});
+
+test('a machine that comes back to a cluster of two gets what there was no need for with one', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const two = testPlan(ALL, WORKER);
+  const end = manifest.chapters.findIndex(({ slug }) => slug === 'one-machine/proof');
+  const ahead = manifest.chapters.slice(end + 1).flatMap(({ steps }) => steps);
+  const at = cluster(manifest, testPlan(ALL), two, ahead);
+  assert.ok(told(joining(at, ['n2']).cells).includes('ceph-osd-former n2'));
+});
+
+test('what the reader has not reached yet, and drills that need a person, stay for him', () => {
+  const at = cluster(BOOK, testPlan(ALL), testPlan(ALL, WORKER), ['later']);
+  assert.deepEqual(told(joining(at, ['n2']).cells), ['list workstation', 'install n2', 'tune n2']);
+});
+
+test('what failed while a machine joined is tried again, on other machines too', () => {
+  const at = cluster(BOOK, testPlan(ALL), testPlan(ALL, WORKER), [], failedRun('list'));
+  assert.ok(told(joining(at, ['n2']).cells).includes('list workstation'));
+});
+
+test('what knows the first of two new machines, because something has interrupted them, learns of the second', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const [four, five] = [testPlan(ALL, ALL, ALL, WORKER), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
+  const cells = told(joining(cluster(manifest, four, five), ['n4', 'n5']).cells);
+  assert.ok(cells.includes('node-approver n1'), cells.join(', '));
+});
+
+test('a machine that joins alone gets its config, although another one is still missing', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const at = cluster(manifest, testPlan(ALL), testPlan(ALL, ALL, ALL));
+  const cells = told(joining(at, ['n2']).cells);
+  for (const cell of ['trust-services workstation', 'trust-ssh workstation', 'etcd-alone n1', 'os-config n2'])
+    assert.ok(cells.includes(cell), cell);
+  assert.ok(!cells.some(cell => cell.endsWith(' n3')));
+});
+
+test('a machine gets its config, although one that has its own already is still missing', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const [four, five] = [testPlan(ALL, ALL, ALL, WORKER), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
+  const book = new Book(manifest, four);
+  const onFourth = book
+    .cells()
+    .filter(({ step, subject }) => subject === 'n4' && hostOf(book.step(step)!, subject) === 'n4');
+  const cells = told(joining(cluster(manifest, four, five, told(onFourth)), ['n5']).cells);
+  assert.ok(cells.includes('trust-ssh workstation') && cells.includes('os-config n5'), cells.join(', '));
+});
+
+test('a gate that waits for all machines holds up none while another is still missing', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const [three, five] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
+  const at = cluster(manifest, three, five);
+  const isAsked = (...names: string[]) => told(joining(at, names).cells).includes('scale-nodes workstation');
+  assert.deepEqual([isAsked('n4'), isAsked('n4', 'n5')], [false, true]);
+});
+
+for (const off of ['n1', 'n2', 'n4'])
+  test(`a worker joins while ${off} is off: no step runs there, logs in there, or waits for one that does`, async () => {
+    const [four, five] = [testPlan(ALL, ALL, ALL, WORKER), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
+    const at = cluster(await compileBook(CHECKOUT), four, five);
+    const left = (absent: string[]) => joining(at, ['n5'], absent).cells;
+    const done = everythingDone(at.book, five);
+    for (const ref of left([off])) {
+      const step = at.book.step(ref.step)!;
+      assert.notEqual(ref.subject, off, step.id);
+      assert.doesNotMatch(`${step.text}${step.check?.text}`, /"\$KFS_SSH_CONFIG" "\$KFS_FIRST"/, step.id);
+      assert.deepEqual(told(at.cells().unproven(step, ref.subject)), [], step.id);
+      const start = done.findIndex(
+        ({ event }) =>
+          event.type === 'run.started' && event.step === step.id && event.subject === ref.subject,
+      );
+      for (const { seq, event } of done.slice(start, start + 2))
+        at.history.add(1e6 + seq, 'run' in event ? { ...event, run: `now-${event.run}` } : event);
+    }
+    assert.deepEqual(left([off]), []);
+    for (const step of ['storage-driver-unit', 'storage-older-volumes'])
+      assert.equal(at.cells().cell({ step, subject: 'n5' })?.status, 'done', step);
+  });
+
+test('what was stale before the machine came stays stale, unless the machine needs it', () => {
+  const old = testPlan(ALL);
+  const { steps, ...rest } = BOOK;
+  const changed = {
+    ...rest,
+    steps: steps.map(step => (step.id === 'tune' ? { ...step, digest: 'new' } : step)),
+  };
+  const at = cluster(BOOK, old, testPlan(ALL, WORKER));
+  const book = new Book(changed, at.book.plan);
+  const now = { ...at, book, cells: () => at.cellsUnder(book) };
+  const cells = told(joining(now, ['n2']).cells);
+  assert.ok(!cells.includes('tune n1') && cells.includes('tune n2'), cells.join(', '));
+});
+
+test('when a machine leaves, only what lists the machines is done again', () => {
+  const [both, one] = [testPlan(ALL, WORKER), testPlan(ALL)];
+  assert.deepEqual(told(joining(cluster(BOOK, both, one), []).cells), ['list workstation']);
+});
+
+test('a machine that joins a cluster after its drills is not made to fail', async () => {
+  const manifest = await compileBook(CHECKOUT);
+  const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, ['control', 'node'])];
+  const events = new Set(manifest.steps.flatMap(({ id, kind }) => (kind === 'event' ? [id] : [])));
+  const cells = joining(cluster(manifest, three, four), ['n4']).cells;
+  assert.deepEqual(told(cells.filter(({ step }) => events.has(step))), [
+    'os-reboot n4',
+    'node-token-again n4',
+    'storage-older-volumes n4',
+  ]);
+});

@@ -1,0 +1,238 @@
+/** Many cells in the book's order: step after step, each on its subjects side by side or in turn. */
+
+import { KfsError } from '../../../base/errors.ts';
+import type { Step } from '../../book/manifest.ts';
+import { endOfOthersLeft } from '../attempt/resume.ts';
+import { newRunId, runCell } from '../attempt/run-cell.ts';
+import { latest } from '../cells/fold.ts';
+import { hostOf } from '../cells/subjects.ts';
+import type { Core } from '../core.ts';
+import type { Previewed, RunResult, Selection, SeriesOptions } from '../runner.ts';
+import { Failures } from './failures.ts';
+import { runTurn, sideBySide, type Work } from './schedule.ts';
+import { expand, type Planned } from './selection.ts';
+
+export interface SeriesSettings {
+  /** How many subjects of a step at once. */
+  parallel: number;
+  /** Takes up a plan that has changed on disk, as a step of the book may change it; true when it had. */
+  refreshPlan(): boolean;
+  /** Another way to run one cell, for a simulation. */
+  runCell?: typeof runCell;
+}
+
+/**
+ * Resolves when all has run, when something failed that holds up the rest, or as soon as the signal aborts: then
+ * with what has ended, and what runs goes on.
+ */
+export async function runSeries(
+  core: Core,
+  asked: Selection,
+  options: SeriesOptions,
+  settings: SeriesSettings,
+): Promise<RunResult[]> {
+  const selection = selectionFor(asked, options);
+  const results: RunResult[] = [];
+  const aborted = new Promise<void>(resolve => {
+    options.signal?.addEventListener('abort', () => resolve(), { once: true });
+  });
+  const failed = new Failures(core, options.keepGoing ?? false);
+  let queued = expand(core.book, core.cells(), selection);
+  const work: Work = {
+    core,
+    parallel: settings.parallel,
+    options,
+    failed,
+    isWanted: (planned, subject) => stillWanted(core, selection, options, planned, subject),
+    run: (planned, subject) => runOne(core, planned, subject, options, settings.runCell ?? runCell),
+    record: result => {
+      results.push(result);
+      failed.take(result);
+    },
+  };
+  while (queued.length > 0 && !options.signal?.aborted) {
+    const { turn } = queued[0]!.step;
+    const isTurn = turn !== undefined && options.mode !== 'check' && !options.twice;
+    const end = isTurn ? queued.findIndex(({ step }) => step.turn !== turn) : 1;
+    const group = queued.splice(0, end < 0 ? queued.length : end);
+    const all = isTurn ? runTurn(work, group) : sideBySide(work, group[0]!);
+    // What goes on after an abort is seen to its place by `close`: a start that was begun is recorded as that.
+    const settled = all.then(
+      () => {},
+      () => {},
+    );
+    const tracked = settled.finally(() => core.tidying.delete(tracked));
+    core.tidying.add(tracked);
+    await Promise.race([all, aborted]);
+    if (failed.endAll) break;
+    for (const { step } of group)
+      if (!options.signal?.aborted) await options.ended?.(step.id, options.signal);
+    if (settings.refreshPlan()) queued = after(core, group.at(-1)!.step, selection);
+  }
+  // A copy: what goes on after an abort is not part of the answer.
+  return [...results];
+}
+
+/** Checks cause no faults, so those of drills need no permission. */
+const selectionFor = (asked: Selection, options?: SeriesOptions): Selection =>
+  options?.mode === 'check' ? { ...asked, drills: true } : asked;
+
+/** What the selection holds below a step, under the plan as it is now. */
+function after(core: Core, step: Step, selection: Selection): Planned[] {
+  const { steps } = core.book.manifest;
+  const below = new Set(steps.slice(steps.findIndex(({ id }) => id === step.id) + 1));
+  return expand(core.book, core.cells(), selection).filter(each => below.has(each.step));
+}
+
+/** What was stale when the series began may have been accepted meanwhile. */
+function stillWanted(
+  core: Core,
+  selection: Selection,
+  options: SeriesOptions,
+  { step, named }: Planned,
+  subject: string,
+): boolean {
+  const ref = { step: step.id, subject };
+  if (selection.stale) return ['stale', 'todo'].includes(core.cells().cell(ref)?.status ?? '');
+  if (options.mode !== 'check') return true;
+  const wasDone = latest(core.cells().folded(ref)) !== undefined;
+  if (!step.check && step.kind !== 'gate') return false;
+  // An event has happened; what it has shown need not be so for ever.
+  if (step.kind === 'event') return named && wasDone;
+  return named || wasDone || options.all === true;
+}
+
+async function runOne(
+  core: Core,
+  planned: Planned,
+  subject: string,
+  options: SeriesOptions,
+  run: typeof runCell,
+): Promise<RunResult> {
+  const { step } = planned;
+  const { by, mode, prove, destroy, size, unattended } = options;
+  const request = { step: step.id, subject, digest: step.digest, by, size, unattended };
+  const joined = await endOfSameCell(core, step, subject);
+  if (joined && options.mode !== 'check') return joined;
+  const settled =
+    options.mode === 'check'
+      ? undefined
+      : (happened(core, planned, subject, options) ??
+        again(core, step, subject, options) ??
+        seen(core, planned, subject, options));
+  if (settled) return settled;
+  // A step by itself is refused while another one is there; a series takes its turn.
+  await endOfOthersLeft(core, step, hostOf(step, subject), by);
+  if (options.signal?.aborted)
+    return {
+      run: newRunId(),
+      step: step.id,
+      subject,
+      outcome: 'stopped',
+      reason: 'you stopped the steps',
+      durationMs: 0,
+    };
+  const looksOnly = options.twice && step.kind === 'step';
+  return run(core, {
+    ...request,
+    mode: looksOnly ? 'check' : mode,
+    ...(prove && step.kind === 'step' && { prove }),
+    ...(destroy?.includes(subject) && { confirm: subject }),
+    ...(!planned.named && { keep: true }),
+  });
+}
+
+/** The step may still run from a series that the reader has left. Its result then counts for this one. */
+function endOfSameCell(core: Core, { id }: Step, subject: string): Promise<RunResult> | undefined {
+  const runs = [...core.active.values()];
+  return runs.find(active => active.step.id === id && active.subject === subject && active.onHost)?.result;
+}
+
+/** An event happens once a digest, and when it is asked for by name. */
+function happened(
+  core: Core,
+  { step, named }: Planned,
+  subject: string,
+  options: SeriesOptions,
+): RunResult | undefined {
+  if (step.kind !== 'event' || options.mode === 'force') return undefined;
+  const run = doneWithThisText(core, step, subject);
+  if (run !== undefined && (!named || options.twice))
+    return nothingToDo(run, step, subject, 'the one-time step has already run');
+  return options.twice ? wouldRun(step, subject, "the one-time step hasn't run with this text") : undefined;
+}
+
+/** In a second run, what only shows something need not do so once more. */
+function seen(
+  core: Core,
+  { step, named }: Planned,
+  subject: string,
+  options: SeriesOptions,
+): RunResult | undefined {
+  if (!options.twice || step.kind !== 'show' || named) return undefined;
+  const run = doneWithThisText(core, step, subject);
+  if (run === undefined) return undefined;
+  return nothingToDo(run, step, subject, 'the step has already run and changes nothing');
+}
+
+/** The run by which the cell is done, unless that was another text. */
+function doneWithThisText(core: Core, step: Step, subject: string): string | undefined {
+  const folded = core.cells().folded({ step: step.id, subject });
+  const isDone = folded.settled === 'done' && latest(folded)?.digest === step.digest;
+  return isDone ? (folded.run?.started.run ?? newRunId()) : undefined;
+}
+
+const nothingToDo = (run: string, step: Step, subject: string, reason: string): RunResult => ({
+  run,
+  step: step.id,
+  subject,
+  outcome: 'proven',
+  reason,
+  durationMs: 0,
+});
+
+/** In a second run nothing may need to run. */
+function again(core: Core, step: Step, subject: string, options: SeriesOptions): RunResult | undefined {
+  if (!options.twice || step.kind !== 'step') return undefined;
+  const stale = core.cells().stale({ step: step.id, subject });
+  return stale === undefined ? undefined : wouldRun(step, subject, stale);
+}
+
+const wouldRun = (step: Step, subject: string, why: string): RunResult => ({
+  run: newRunId(),
+  step: step.id,
+  subject,
+  outcome: 'check-failed',
+  reason: `would run again: ${why}`,
+  durationMs: 0,
+});
+
+/** What `runSeries` would run. */
+export function preview(core: Core, asked: Selection, options?: SeriesOptions): Previewed[] {
+  const selection = selectionFor(asked, options);
+  return expand(core.book, core.cells(), selection).flatMap(planned => {
+    const { id, destroys } = planned.step;
+    return planned.subjects
+      .filter(subject => !options || stillWanted(core, selection, options, planned, subject))
+      .map(subject => ({ step: id, subject, ...(destroys !== undefined && { destroys }) }));
+  });
+}
+
+/** The cells that would really destroy something. What a step has made stays, unless the step is named and stale. */
+export function destroying(core: Core, selection: Selection): Required<Previewed>[] {
+  return preview(core, selection).filter((ref): ref is Required<Previewed> => {
+    if (ref.destroys === undefined) return false;
+    const step = core.step(ref.step);
+    const named = selection.what.includes(step.id);
+    if (step.kind === 'event') return named || doneWithThisText(core, step, ref.subject) === undefined;
+    const isMade = ['done', 'drifted'].includes(core.cells().folded(ref).settled);
+    return !isMade || (named && core.cells().stale(ref) !== undefined);
+  });
+}
+
+/** Refuses options that contradict each other. */
+export function assertSeries({ prove, twice, mode }: SeriesOptions): void {
+  if (prove && twice) throw new KfsError('usage', "prove and twice can't be combined");
+  if ((prove || twice) && mode !== 'run')
+    throw new KfsError('usage', `${prove ? 'prove' : 'twice'} needs mode run`);
+}

@@ -1,0 +1,46 @@
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import { testBook, testPlan } from '../testing/book.ts';
+import { openDesk, stateDir } from '../testing/desk.ts';
+
+const book = (config: string) =>
+  testBook({
+    a: {
+      'step:config': { text: `echo ${config} > config\n`, check: `grep ${config} config\n` },
+      'step:stick': { byHand: true, text: 'cp config stick\n', check: 'test -e stick\n' },
+      'step:install': {
+        on: 'all',
+        handsMs: 60_000,
+        text: '# install\n',
+        check: 'true\n',
+        destroys: 'the disk',
+      },
+    },
+  });
+
+/** A machine is installed, and then gets another config, as its replacement does. */
+async function withNewConfig(t: TestContext) {
+  const [paths, plan] = [stateDir(t), testPlan(['etcd'])];
+  const before = await openDesk(t, { manifest: book('old'), paths, plan });
+  await before.runner.series({ what: [] }, { by: 'test', mode: 'run' });
+  await before.runner.close();
+  const desk = await openDesk(t, { manifest: book('new'), paths, plan });
+  await desk.run('config', 'workstation');
+  assert.equal(desk.status('stick', 'workstation'), 'stale');
+  return desk;
+}
+
+test("a machine that was installed over the network doesn't wait for an outdated stick", async t => {
+  const desk = await withNewConfig(t);
+  const cells = [{ step: 'install', subject: 'n1' }];
+  await desk.runner.series({ what: [], cells }, { by: 'test', mode: 'run' });
+  assert.equal(desk.status('install', 'n1'), 'done');
+});
+
+test('a person is not asked to install from an outdated stick', async t => {
+  const desk = await withNewConfig(t);
+  assert.match(
+    (await desk.run('install', 'n1', { mode: 'force' })).reason,
+    /needs `stick` on workstation, which is stale/,
+  );
+});

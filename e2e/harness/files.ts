@@ -14,6 +14,8 @@ const NAMED = {
   living: [
     'e2e/living/backups.test.ts',
     'e2e/living/alerts.test.ts',
+    'e2e/living/api-watch.test.ts',
+    'e2e/living/pod-routes.test.ts',
     'e2e/living/workstation.test.ts',
     'e2e/living/shutdown.test.ts',
     'e2e/living/upgrades.test.ts',

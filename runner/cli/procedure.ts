@@ -8,9 +8,9 @@ import { cellsLeft, type Operator, runProcedure } from '../cluster/procedure/run
 import { assertHere } from '../journal/handover.ts';
 import { loadPlan } from '../plan/load.ts';
 import { buildRecord } from '../publish/record-file.ts';
-import type { CellRef } from '../run/cells/subjects.ts';
+import type { StagedCell } from '../cluster/procedure/stages.ts';
 import { type Obstacle, obstacleInWords } from '../run/series/rounds.ts';
-import type { Globals } from './context.ts';
+import { type Globals, paint, teller } from './context.ts';
 import { reportFile } from './terminal/report-file.ts';
 import { printResult } from './terminal/result.ts';
 import { showSeries } from './terminal/series.ts';
@@ -47,6 +47,7 @@ export async function operate<T>(
   try {
     return await work({
       runner,
+      announce: title => teller(context)(`\n${paint('bold', `── ${title}`)}`),
       run: (selection, mode) =>
         showSeries(
           runner,
@@ -62,13 +63,22 @@ export async function operate<T>(
   }
 }
 
-export function printCells(context: Globals, cells: CellRef[]): void {
-  const rows = [...Map.groupBy(cells, ({ step }) => step)].map(([step, its]) => [
-    step,
-    its.map(({ subject }) => subject).join(' '),
-  ]);
-  printResult(context, { dryRun: true, cells }, `${table(rows)}These steps would run. Nothing ran now.`);
+/** For a dry run. A step that comes back for each machine has a row each time. */
+export function cellsText(cells: StagedCell[]): string {
+  const stages = [...Map.groupBy(cells, ({ stage }) => stage)].map(([title, its]) => {
+    const rows: [string, string][] = [];
+    for (const { step, subject } of its) {
+      const last = rows.at(-1);
+      if (last?.[0] === step) last[1] += ` ${subject}`;
+      else rows.push([step, subject]);
+    }
+    return title ? `${title}:\n${table(rows)}\n` : table(rows);
+  });
+  return `${stages.join('')}These steps would run. Nothing ran now.`;
 }
+
+export const printCells = (context: Globals, cells: StagedCell[]): void =>
+  printResult(context, { dryRun: true, cells }, cellsText(cells));
 
 /** `what` is the work in a few words, such as "the renewal". */
 export function assertFinished(obstacle: Obstacle | undefined, what: string): void {

@@ -12,6 +12,8 @@ import type { ProcedureProgress } from './progress.ts';
 export interface Operator {
   runner: Pick<Runner, 'manifest' | 'cells' | 'cell'>;
   run(selection: Selection, mode: RunMode): Promise<Round>;
+  /** A stage with this title begins. */
+  announce?(title: string): void;
 }
 
 export type DoneKeys = Pick<ProcedureProgress, 'name' | 'has' | 'add'>;

@@ -5,8 +5,13 @@ import type { Obstacle } from '../../run/series/rounds.ts';
 import { obstacleIn } from '../../run/series/rounds.ts';
 import { cellsLeft, type DoneKeys, type Operator, runProcedure, runSteps } from './run.ts';
 
+export interface StagedCell extends CellRef {
+  /** The title of its stage. */
+  stage?: string;
+}
+
 export interface Stage {
-  cells(): CellRef[];
+  cells(): StagedCell[];
   /** Resolves with undefined when the stage is done. */
   run(): Promise<Obstacle | undefined>;
 }
@@ -23,6 +28,18 @@ export function cellStage(operator: Operator, all: CellRef[]): Stage {
     cells: () => cells,
     run: async () =>
       cells.length === 0 ? undefined : obstacleIn(await runSteps(operator, { what: [], cells }, 'run')),
+  };
+}
+
+/** The dry run lists the cells below this title, and the real run announces it. */
+export function titled(operator: Operator, title: string, ...stages: Stage[]): Stage {
+  const stage = inOrder(...stages);
+  return {
+    cells: () => stage.cells().map(cell => ({ ...cell, stage: title })),
+    run: () => {
+      if (stage.cells().length > 0) operator.announce?.(title);
+      return stage.run();
+    },
   };
 }
 

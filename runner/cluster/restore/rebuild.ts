@@ -5,7 +5,7 @@ import { isComplete } from '../../events.ts';
 import type { CellRef } from '../../run/cells/subjects.ts';
 import { inRounds } from '../../run/series/rounds.ts';
 import { cellsLeft, type DoneKeys, type Operator, partOf, runSteps, stepsOf } from '../procedure/run.ts';
-import { action, inOrder, procedureStage, type Stage } from '../procedure/stages.ts';
+import { action, inOrder, procedureStage, type Stage, titled } from '../procedure/stages.ts';
 
 /** The name under which a restore notes its progress. */
 export const FILL = 'rebuild';
@@ -35,12 +35,19 @@ export function rebuild(operator: Operator, progress: DoneKeys, options: Rebuild
       ),
   });
   const name = changeTarget ? 'rekey' : FILL;
-  const emptyCluster = [procedure(`${name}-begin`), install(before), action(() => progress.add(INSTALLED))];
+  const stage = titled.bind(undefined, operator);
+  const emptyCluster = [
+    stage('Make sure that the old cluster is gone', procedure(`${name}-begin`)),
+    stage('Build an empty cluster', install(before)),
+    action(() => progress.add(INSTALLED)),
+  ];
   return inOrder(
     ...(progress.has(INSTALLED) ? [] : emptyCluster),
-    procedure(name),
-    ...(changeTarget ? [action(changeTarget), procedure('rekey-backups'), install(access)] : []),
-    install(after),
+    stage('Bring the volumes and etcd back', procedure(name)),
+    ...(changeTarget
+      ? [stage('Create a new repository', action(changeTarget), procedure('rekey-backups'), install(access))]
+      : []),
+    stage('Switch backups and alerts on', install(after)),
   );
 }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { operatorOf } from '../procedure/testing/operator.ts';
-import { upgradeOs } from './os.ts';
+import { imageToLeave, upgradeOs } from './os.ts';
 import { among, builtWith, onAll, planOf } from './testing/cluster.ts';
 
 const built = await builtWith(planOf());
@@ -53,4 +53,10 @@ test('only the machines with the new image go back, and they write nothing', asy
     among(operator.asked, 'upgrade-well', 'upgrade-os-write', 'upgrade-os-back', 'upgrade-os-try'),
     [...['upgrade-os-back n1', 'upgrade-os-try n1']],
   );
+});
+
+test('the way back leaves the image of the last upgrade, although the mirror has a newer one', () => {
+  const rootOf = (digest: string) => ({ machine: 'n1', digest, remarks: [], packages: new Map() });
+  const left = (...digests: string[]) => imageToLeave(digests.map(rootOf), rootOf('newest'), 'last').digest;
+  assert.deepEqual([left('last', ''), left('last', 'newest'), left('older')], ['last', 'newest', 'newest']);
 });

@@ -1,7 +1,15 @@
 /** The order in which the machines try a new operating system. */
 import { stepById } from '../../book/order.ts';
 import { type Operator, stepsOf, unsaved } from '../procedure/run.ts';
-import { cellStage, inOrder, orElse, procedureStage, type Stage } from '../procedure/stages.ts';
+import {
+  action,
+  cellStage,
+  inOrder,
+  orElse,
+  procedureStage,
+  type Stage,
+  titled,
+} from '../procedure/stages.ts';
 import type { Image, Root } from './roots.ts';
 
 export interface OsUpgrade {
@@ -9,27 +17,37 @@ export interface OsUpgrade {
   roots: Root[];
   back: boolean;
   look(machine: string): Promise<Root>;
+  /** A machine has passed its trial. */
+  kept?(): void;
 }
 
 /** The machines tell how far an interrupted upgrade has come. A note here could be wrong, because they decide alone. */
 export const isDue = (root: Root, { image, back }: Pick<OsUpgrade, 'image' | 'back'>): boolean =>
   (root.digest === image.digest) === back;
 
+/** The mirror may have got another image since the upgrade. `last` is the digest that a machine has last kept. */
+export function imageToLeave(roots: Root[], mirror: Image, last: string | undefined): Image {
+  const running = (wanted?: string) => roots.find(({ digest }) => digest === wanted);
+  return running(mirror.digest) ? mirror : (running(last) ?? mirror);
+}
+
 export function upgradeOs(operator: Operator, upgrade: OsUpgrade): Stage {
   const procedure = (name: string, machine?: string) => procedureStage(operator, unsaved(name), machine);
   const turn = (root: Root): Stage => {
     const { machine } = root;
     const uncordon = () => procedure('upgrade-uncordon', machine);
-    if (!isDue(root, upgrade)) return uncordon();
+    if (!isDue(root, upgrade)) return titled(operator, `Let ${machine} take pods`, uncordon());
     const trial = inOrder(
       needsOfPrograms(operator, machine),
       procedure('upgrade-os', machine),
       ...(upgrade.back ? [] : [procedure('upgrade-os-well')]),
       orElse(procedure(upgrade.back ? 'upgrade-os-back' : 'upgrade-os-write', machine), uncordon()),
+      action(() => upgrade.kept?.()),
     );
     // A trial that an interrupted command began may have ended since the first look.
     const run = async () => (isDue(await upgrade.look(machine), upgrade) ? trial.run() : undefined);
-    return inOrder({ cells: trial.cells, run }, uncordon());
+    const title = `Start ${machine} with ${upgrade.back ? 'its old root' : 'the new image'}`;
+    return titled(operator, title, { cells: trial.cells, run }, uncordon());
   };
   const isLeft = (root: Root) => Number(isDue(root, upgrade));
   return inOrder(...upgrade.roots.toSorted((one, other) => isLeft(one) - isLeft(other)).map(turn));

@@ -4,7 +4,15 @@ import { stepById } from '../../book/order.ts';
 import type { Cell } from '../../events.ts';
 import { keyOf } from '../../run/cells/subjects.ts';
 import { type DoneKeys, type Operator, partOf, stepsOf, unsaved } from '../procedure/run.ts';
-import { action, cellStage, inOrder, orElse, procedureStage, type Stage } from '../procedure/stages.ts';
+import {
+  action,
+  cellStage,
+  inOrder,
+  orElse,
+  procedureStage,
+  type Stage,
+  titled,
+} from '../procedure/stages.ts';
 import { type Change, minorsUp } from './versions.ts';
 import { buildVariable } from './work.ts';
 
@@ -36,15 +44,19 @@ export function upgradePrograms(
   const { first, rest } = minorsOfKubernetes(upgrade).some(minors => minors < 0)
     ? downFirst(operator, progress, upgrade, work)
     : { first: [], rest: work };
+  const stage = titled.bind(undefined, operator);
+  const procedure = (name: string) => procedureStage(operator, partOf(progress, name));
   return inOrder(
-    cellStage(operator, preparations),
-    procedureStage(operator, partOf(progress, upgrade.back ? 'upgrade-back' : 'upgrade')),
+    stage('Prepare the workstation', cellStage(operator, preparations)),
+    upgrade.back
+      ? stage('Find the former programs', procedure('upgrade-back'))
+      : stage('Test the cluster, and save etcd', procedure('upgrade')),
     action(beforeChange),
-    ...first,
-    withPrecautions(operator, progress, upgrade, rest),
+    stage('Take the nodes and the controllers back', ...first),
+    stage('Install the programs, in turns', withPrecautions(operator, progress, upgrade, rest)),
     // An earlier attempt may have left a node drained whose kubelet has nothing to do now.
-    procedureStage(operator, unsaved('upgrade-uncordon')),
-    ...(upgrade.back ? [] : [procedureStage(operator, partOf(progress, 'renew'))]),
+    stage('Let all nodes take pods', procedureStage(operator, unsaved('upgrade-uncordon'))),
+    ...(upgrade.back ? [] : [stage('Renew the certificates', procedure('renew'))]),
   );
 }
 

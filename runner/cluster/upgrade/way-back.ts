@@ -30,6 +30,17 @@ export function writeLastUpgrade(paths: StatePaths, last: LastUpgrade): void {
   replaceFile(fileIn(paths), JSON.stringify(last), 0o600);
 }
 
+const imageFileIn = ({ upgrades }: StatePaths): string => join(upgrades, 'image.json');
+
+/** The digest of the image that a machine has last been upgraded to. */
+export const readLastImage = (paths: StatePaths): string | undefined =>
+  readJson(imageFileIn(paths), z.string(), 'delete the file');
+
+export function writeLastImage(paths: StatePaths, digest: string): void {
+  mkdirSync(paths.upgrades, { recursive: true, mode: 0o700 });
+  replaceFile(imageFileIn(paths), JSON.stringify(digest), 0o600);
+}
+
 /** An upgrade that continues an unfinished one keeps that one's way back. */
 export function begun(last: LastUpgrade | undefined, changes: Change[]): LastUpgrade {
   const all = [...(last?.finished === false ? last.changes : []), ...changes];

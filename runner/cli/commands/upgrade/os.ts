@@ -3,8 +3,8 @@ import { KfsError } from '../../../../base/errors.ts';
 import { compileBook } from '../../../book/compile.ts';
 import { ProcedureProgress } from '../../../cluster/procedure/progress.ts';
 import { partOf } from '../../../cluster/procedure/run.ts';
-import { action, cellStage, inOrder, procedureStage } from '../../../cluster/procedure/stages.ts';
-import { isDue, upgradeOs } from '../../../cluster/upgrade/os.ts';
+import { action, cellStage, inOrder, procedureStage, titled } from '../../../cluster/procedure/stages.ts';
+import { imageToLeave, isDue, upgradeOs } from '../../../cluster/upgrade/os.ts';
 import {
   assertDecided,
   assertFits,
@@ -15,7 +15,7 @@ import {
   type Root,
   readImage,
 } from '../../../cluster/upgrade/roots.ts';
-import { readLastUpgrade } from '../../../cluster/upgrade/way-back.ts';
+import { readLastImage, readLastUpgrade, writeLastImage } from '../../../cluster/upgrade/way-back.ts';
 import { copiesOf, workOf } from '../../../cluster/upgrade/work.ts';
 import { machineNamed } from '../../../machine/named.ts';
 import { loadPlan } from '../../../plan/load.ts';
@@ -40,7 +40,7 @@ export async function os(context: Globals, flags: UpgradeFlags): Promise<void> {
     throw new KfsError('refused', "the programs aren't up to date, and they go first", {
       next: 'kfs upgrade',
     });
-  const image = readImage(paths.mirror);
+  const mirror = readImage(paths.mirror);
   const look = async (name: string) => {
     const machine = machineNamed(name, paths);
     const root = await lookAtRoot(machine).finally(() => machine.close());
@@ -48,6 +48,8 @@ export async function os(context: Globals, flags: UpgradeFlags): Promise<void> {
     return root;
   };
   const roots = await Promise.all(chosen(plan, flags.on).map(look));
+  const image = back ? imageToLeave(roots, mirror, readLastImage(paths)) : mirror;
+  const kept = () => back || writeLastImage(paths, image.digest);
   const due = roots.filter(root => isDue(root, { image, back }));
   for (const root of due) assertFits(root, image);
   const progress = new ProcedureProgress(paths, 'upgrade-os');
@@ -56,10 +58,11 @@ export async function os(context: Globals, flags: UpgradeFlags): Promise<void> {
     return printLine(context, result, back ? NO_WAY_BACK : UP_TO_DATE);
   progress.begin(`${back} ${image.digest}`);
   await operate(context, flags, async operator => {
-    const closing = [cellStage(operator, copies), procedureStage(operator, partOf(progress, 'renew'))];
+    const renewal = procedureStage(operator, partOf(progress, 'renew'));
+    const closing = [titled(operator, 'Renew the certificates', cellStage(operator, copies), renewal)];
     const stage = inOrder(
       action(() => progress.add()),
-      upgradeOs(operator, { image, roots, back, look }),
+      upgradeOs(operator, { image, roots, back, look, kept }),
       ...(back || flags.on ? [] : closing),
     );
     const machines = due.map(root => ({

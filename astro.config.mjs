@@ -23,6 +23,7 @@ import { startPage } from './components/site/start-page.ts';
 import { tables } from './components/site/tables.ts';
 import { termsPlugin } from './components/site/terms.ts';
 import { readTimes } from './components/site/times.ts';
+import { troublesIn } from './components/site/troubles.ts';
 import { placeOf, writtenFiles } from './components/site/written-files.ts';
 import { readBook } from './runner/book/compile.ts';
 import { readBenchmark } from './runner/cis/controls.ts';
@@ -35,6 +36,8 @@ const glossary = glossaryOf(site);
 const shown = {
   outline,
   moved: { ...movedAnchors(read, readReleased(site.book)), '*': stepAddresses(read.manifest) },
+  routes: (read.manifest.routes ?? []).map(({ steps: _steps, ...route }) => route),
+  troubles: troublesIn(read.manifest),
   glossary,
   files: writtenFiles(read.manifest),
   ports: openedPorts(read.manifest),
@@ -77,6 +80,8 @@ export default defineConfig({
       title: outline.title,
       description: 'From bare machines to a Kubernetes cluster in which you understand every file.',
       favicon: '/favicon.svg',
+      // `searchIndex` writes the index instead.
+      pagefind: false,
       disable404Route: hasPage('404.mdx'),
       markdown: { processedDirs: [site.docs] },
       sidebar: sidebarOf(outline, hasPage('outline.mdx')),
@@ -88,6 +93,7 @@ export default defineConfig({
         'step',
         'listing',
         'term',
+        'trouble',
         'picture',
         'cover',
         'print',

@@ -54,6 +54,26 @@ procedures:
   upgrade-os-well: [upgrade-well]
   upgrade-os-write: [upgrade-os-write, upgrade-drain, upgrade-os-try]
   upgrade-os-back: [upgrade-os-back, upgrade-drain, upgrade-os-try]
+# The ways through the book. With `has`, a route leaves out all drills, and the lessons of pages that aren't in `lessons`.
+# Its time is the sum of its pages' times, or `allow`. The lab runs a route with `lab` by itself, without read-only steps.
+routes:
+  - name: see-it-work
+    title: See it work
+    about: The lab builds a cluster on this computer, until a pod answers. The first time, it also builds the software.
+    has: [one-machine]
+    to: node-by-name
+    lab: true
+    allow: 15m
+  - name: home-server
+    title: A home server
+    about: One machine with a real application, nightly backups, and alerts.
+    has:
+      [before, one-machine, living-with-it/backups, living-with-it/restoring, living-with-it/alerts,
+       living-with-it/applications]
+    lessons: [living-with-it/applications-news]
+  - name: everything
+    title: Everything
+    about: Every lesson and every drill, three machines, upgrades, and the way back from each disaster.
 # Steps of earlier editions, each with the step that replaces it.
 retired:
   control-first-again: base-inside
@@ -367,5 +387,6 @@ parts:
       - { slug: shell, title: Shell idioms }
       - { slug: turns, title: Turns and health tests }
       - { slug: reference, title: Commands and plan fields }
+      - { slug: lab, title: The lab }
       - { slug: workstations, title: Other workstations }
       - { slug: publishing, title: Publishing }

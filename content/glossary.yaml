@@ -75,6 +75,11 @@ Certificate signing request:
     it's also the object with which a program requests a certificate.
   see: [Certificate, Kubelet]
 
+Chart:
+  also: [charts]
+  text: >-
+    A package for Helm: templates of Kubernetes objects, with settings that you can change.
+
 Check:
   also: [checks]
   text: >-
@@ -169,6 +174,11 @@ dnsmasq:
     A small server that assigns addresses by DHCP, answers questions for names, and tells machines how to start from the
     network.
 
+Drain:
+  text: >-
+    To move all pods off a node, and let no new ones start there, before you restart it.
+  see: [Eviction, Node]
+
 Drifted:
   text: >-
     The state of a finished step whose check no longer passes, because something has changed its result.
@@ -215,6 +225,11 @@ fsync:
     The system call that writes a file to disk and waits until the disk has confirmed it. Only data that was written
     in this way is safe from a power failure.
 
+Gateway:
+  text: >-
+    An object that describes a front door: its ports, its certificate, and the namespaces whose routes it accepts.
+  see: [Ingress, Service]
+
 Host key:
   also: [host keys]
   text: >-
@@ -237,6 +252,11 @@ Image:
     In this book, the contents of a system disk as a file, the same for every machine. Ignition adds what is
     different. Containers start from container images.
   see: [Ignition, Container image]
+
+Ingress:
+  text: >-
+    The older kind of route, which tells a front door the Service behind a name.
+  see: [Gateway, Service]
 
 Initial RAM disk:
   also: [initial RAM disk, initrd]
@@ -499,13 +519,17 @@ RBD:
 Read-only step:
   also: [read-only steps, Look]
   text: >-
-    A step that shows something and changes nothing.
+    A step that shows something and leaves nothing changed. One that is marked as a drill causes a fault for a while.
   see: [Step]
 
 Registry:
   text: >-
     A server that stores container images and provides them by name or digest.
   see: [Container image, Digest]
+
+Repository:
+  text: >-
+    The directory in which restic keeps all backups. It's encrypted, and stores equal data only once.
 
 Requirement:
   also: [gate]

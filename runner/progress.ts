@@ -4,7 +4,7 @@
  */
 import { duration } from '../base/duration.ts';
 import { MEANINGS } from './book/conditions.ts';
-import type { Page, Step } from './book/manifest.ts';
+import type { Page, Route, Step } from './book/manifest.ts';
 import type { Cell } from './events.ts';
 
 export type CountedStep = Pick<
@@ -136,6 +136,8 @@ export interface NextStep {
 }
 
 export interface Standing {
+  /** Absent for the whole book. */
+  route?: Pick<Route, 'name' | 'title'>;
   /** Those with steps. */
   chapters: ChapterStanding[];
   progress: Tally;
@@ -156,8 +158,14 @@ export function standingOf(
   book: { chapters: CountedChapter[]; steps: CountedStep[] },
   cellsOf: CellsOf,
   plan: PlanFacts,
+  route?: Route,
 ): Standing {
-  const byPage = Map.groupBy(book.steps, ({ page }) => page);
+  const ids = route && new Set(route.steps);
+  const steps = book.steps.filter(({ id }) => ids?.has(id) ?? true);
+  const byPage = Map.groupBy(steps, ({ page }) => page);
+  const pages = book.chapters.flatMap(chapter => chapter.pages).filter(({ slug }) => byPage.has(slug));
+  // Nobody reads along on the lab's route, so its pages share its own time.
+  const pace = route?.lab ? route.allowMs / pages.reduce((sum, { allowMs = 0 }) => sum + allowMs, 0) : 1;
   const chapters: ChapterStanding[] = [];
   let next: NextStep | null = null;
   for (const chapter of book.chapters) {
@@ -170,11 +178,12 @@ export function standingOf(
     const state = chapterState(progress, open !== undefined);
     const { slug, number, title } = chapter;
     const words = state === 'absent' ? absenceWords(all, plan !== null) : progressWords(progress);
-    const leftMs = chapter.pages.reduce((sum, page) => sum + timeLeft(page, tasks), 0);
+    const leftMs = Math.floor(pace * chapter.pages.reduce((sum, page) => sum + timeLeft(page, tasks), 0));
     chapters.push({ slug, number, title, state, progress, words, leftMs });
   }
   const leftMs = chapters.reduce((sum, chapter) => sum + chapter.leftMs, 0);
-  return { chapters, progress: progressOf(book.steps, cellsOf), leftMs, next };
+  const named = route && { route: { name: route.name, title: route.title } };
+  return { ...named, chapters, progress: progressOf(steps, cellsOf), leftMs, next };
 }
 
 /** What the reader is expected to do of these steps, in their order. */
@@ -244,6 +253,15 @@ const FIVE_MINUTES = 300_000;
 /** `1 h 25 min`: an estimate, so it's rounded up to five minutes. Empty for no time. */
 export const timeWords = (ms: number): string =>
   ms > 0 ? duration(Math.ceil(ms / FIVE_MINUTES) * FIVE_MINUTES) : '';
+
+const HOUR = 3_600_000;
+
+/** `about 18 h`. Minutes would only pretend to be exact in a sum of hours. */
+export const routeTime = ({ allowMs }: Pick<Route, 'allowMs'>): string =>
+  `about ${timeWords(allowMs > 2 * HOUR ? Math.round(allowMs / HOUR) * HOUR : allowMs)}`;
+
+export const endWords = ({ route }: Standing): string =>
+  route ? `No step is left to do on the route “${route.title}”.` : 'No step is left to do for your plan.';
 
 /** `12 of 705 proven, about 18 h left`. */
 export const standingWords = ({ progress, leftMs }: Standing): string =>

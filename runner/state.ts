@@ -24,6 +24,8 @@ export interface StatePaths {
   root: string;
   /** The plan. */
   plan: string;
+  /** The name of the reader's route through the book. */
+  route: string;
   /** The plan rendered for the shell, workstation values. */
   env: string;
   /** ssh_config for runner and reader: `ssh -F`. */
@@ -78,6 +80,7 @@ export function statePaths(dir: string): StatePaths {
   return {
     root,
     plan: at('cluster.yaml'),
+    route: at('route'),
     env: at('cluster.env'),
     sshConfig: at('ssh', 'config'),
     knownHosts: at('ssh', 'known_hosts'),

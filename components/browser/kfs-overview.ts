@@ -1,5 +1,11 @@
 /** The top of Progress: where to continue, a check of everything, and each chapter with its state and time left. */
-import { type ChapterStanding, type Standing, standingWords, timeWords } from '../../runner/progress.ts';
+import {
+  type ChapterStanding,
+  endWords,
+  type Standing,
+  standingWords,
+  timeWords,
+} from '../../runner/progress.ts';
 import type { SeriesInfo } from '../../runner/protocol/messages.ts';
 import { h, setText, show } from './dom.ts';
 import { STATUS_WORDS } from './icons.ts';
@@ -17,6 +23,7 @@ export class KfsOverview extends HTMLElement {
   #whole = h('p', { class: 'kfs-overview-whole', tabindex: -1 });
   #next = h('p', { class: 'kfs-count' });
   #continue = h('a', { class: 'kfs-button primary', hidden: true });
+  #routes = h('a', { class: 'kfs-button', href: '/', hidden: true }, 'Choose another route');
   #check = h(
     'button',
     {
@@ -44,7 +51,7 @@ export class KfsOverview extends HTMLElement {
 
   connectedCallback(): void {
     if (this.#undo.length > 0) return;
-    const buttons = h('div', { class: 'kfs-buttons' }, this.#continue, this.#check, this.#stop);
+    const buttons = h('div', { class: 'kfs-buttons' }, this.#continue, this.#routes, this.#check, this.#stop);
     this.append(this.#whole, this.#next, buttons, this.#series, this.#table);
     this.#undo = [
       store.on('book', () => this.#build()),
@@ -95,13 +102,13 @@ export class KfsOverview extends HTMLElement {
     const now = standing();
     this.hidden = !now;
     if (!now) return;
-    setText(this.#whole, `${standingWords(now)}.`);
+    setText(this.#whole, `${now.route ? `${now.route.title}: ` : ''}${standingWords(now)}.`);
     setText(this.#next, nextWords(now));
-    if (now.next) {
-      this.#continue.href = hrefOf(now.next);
-      setText(this.#continue, `${hasBegun(now) ? 'Continue' : 'Begin'}: ${now.next.title}`);
-    }
-    show(this.#continue, now.next !== null, this.#whole);
+    this.#continue.href = now.next ? hrefOf(now.next) : '/cluster/';
+    const verb = hasBegun(now) ? 'Continue' : 'Begin';
+    setText(this.#continue, now.next ? `${verb}: ${now.next.title}` : 'See your cluster');
+    show(this.#continue, now.next !== null || store.plan !== null, this.#whole);
+    show(this.#routes, now.route !== undefined);
     this.#check.disabled = store.link !== 'on' || !hasBegun(now);
     this.#stop.disabled = store.series?.state === 'stopping';
     show(this.#check, !store.series, this.#whole);
@@ -117,9 +124,10 @@ export class KfsOverview extends HTMLElement {
   }
 }
 
-function nextWords({ next }: Standing): string {
+function nextWords(now: Standing): string {
+  const { next } = now;
   const unplanned = store.plan ? '' : ' Steps for machines count as soon as you have a plan.';
-  if (!next) return `No step is left to do for your plan.${unplanned}`;
+  if (!next) return `${endWords(now)}${unplanned}`;
   if (!next.cell) return `The next step, ${next.step}, needs a plan. The page Plan helps you write one.`;
   const { subject, status } = next.cell;
   const state = status === 'todo' ? '' : ` (${STATUS_WORDS[status]})`;

@@ -13,37 +13,10 @@ import { announce } from './announce.ts';
 import { h, setText, show, withCode } from './dom.ts';
 import { labelOf, type Path, valueAt, withEdit } from './plan-edits.ts';
 import { type PlanField, planField, problemWords } from './plan-field.ts';
+import { type Section, sectionsOf } from './plan-sections.ts';
 import { ask } from './runner.ts';
 import { store } from './store.ts';
 
-/** Sections of the form, in reading order; what is optional is folded away. */
-const SECTIONS: { title: string; paths: Path[]; folded?: true }[] = [
-  { title: 'The cluster', paths: [['name'], ['domain']] },
-  {
-    title: 'Your network',
-    paths: [
-      ['network', 'subnet'],
-      ['network', 'router'],
-      ['network', 'workstation'],
-      ['network', 'dns'],
-      ['network', 'time'],
-      ['network', 'devices'],
-    ],
-  },
-  {
-    title: 'The Kubernetes API',
-    paths: [
-      ['api', 'address'],
-      ['api', 'name'],
-    ],
-  },
-  { title: 'Addresses inside the cluster', paths: [['pods'], ['services']], folded: true },
-];
-const LATER: { title: string; path: Path }[] = [
-  { title: 'Logging in', path: ['ssh'] },
-  { title: 'Mirror', path: ['mirror'] },
-  { title: 'Versions', path: ['versions'] },
-];
 const WAIT = 200;
 /** While the plan is wrong, nothing of a new machine follows from the others. */
 const NEW_MACHINE = { name: '', mac: '', address: '', roles: ['node'], disk: '/dev/sda' };
@@ -153,14 +126,13 @@ export class KfsPlan extends HTMLElement {
       );
     const buttons = [add('Add a machine', 1)];
     if (count === 1) buttons.push(add('Add two, so that any one of three may fail', 2));
+    const opened = [...this.querySelectorAll('details[open] > summary')].map(one => one.textContent);
+    const sections = (folded: boolean) =>
+      sectionsOf(view.schema)
+        .filter(section => section.folded === folded)
+        .map(section => this.#section(view, section, opened.includes(section.title)));
     this.#sections.replaceChildren(
-      ...SECTIONS.map(({ title, paths, folded }) =>
-        this.#section(
-          title,
-          paths.map(path => this.#field(view, path)),
-          folded,
-        ),
-      ),
+      ...sections(false),
       h(
         'section',
         { class: 'kfs-section', 'aria-label': 'Machines' },
@@ -169,21 +141,13 @@ export class KfsPlan extends HTMLElement {
         ...cards,
         h('div', { class: 'kfs-buttons' }, ...buttons),
       ),
-      ...LATER.map(({ title, path }) =>
-        this.#section(
-          title,
-          Object.keys(schemaAt(view.schema, path)?.properties ?? {}).map(key =>
-            this.#field(view, [...path, key]),
-          ),
-          true,
-        ),
-      ),
+      ...sections(true),
     );
   }
 
-  #section(title: string, fields: HTMLElement[], folded?: true): HTMLElement {
-    const grid = h('div', { class: 'kfs-fields' }, ...fields);
-    if (folded) return h('details', { class: 'kfs-fold' }, h('summary', {}, title), grid);
+  #section(view: PlanView, { title, paths, folded }: Section, open: boolean): HTMLElement {
+    const grid = h('div', { class: 'kfs-fields' }, ...paths.map(path => this.#field(view, path)));
+    if (folded) return h('details', { class: 'kfs-fold', open }, h('summary', {}, title), grid);
     return h('section', { class: 'kfs-section', 'aria-label': title }, h('h2', {}, title), grid);
   }
 
@@ -228,7 +192,40 @@ export class KfsPlan extends HTMLElement {
     this.querySelectorAll<HTMLElement>('.kfs-machine-card')[count]?.querySelector('input')?.focus();
   }
 
+  /** A list whose items have fields of their own, such as the sites. */
+  #list(view: PlanView, path: Path, keys: string[]): HTMLElement {
+    const items = valueAt(view.fields, path);
+    const count = Array.isArray(items) ? items.length : 0;
+    const button = (title: string, index: number, value: PlanValue | null) => {
+      const onclick = async () => {
+        // An empty list would keep its group in the file.
+        this.#change(value === null && count === 1 ? path : [...path, index], value);
+        await this.#look(true);
+        this.querySelector<HTMLElement>(`[data-list="${path.join('.')}"] > button`)?.focus();
+      };
+      return h('button', { type: 'button', class: 'kfs-button', onclick }, title);
+    };
+    const rows = Array.from({ length: count }, (_, index) =>
+      h(
+        'div',
+        { class: 'kfs-fields' },
+        ...keys.map(key => this.#field(view, [...path, index, key])),
+        button(`Remove number ${index + 1}`, index, null),
+      ),
+    );
+    return h(
+      'fieldset',
+      { class: 'kfs-list', 'data-list': path.join('.') },
+      h('legend', {}, labelOf(path)),
+      h('p', { class: 'kfs-help' }, describe(view.schema, path)),
+      ...rows,
+      button('Add one', count, { [keys[0]!]: '' }),
+    );
+  }
+
   #field(view: PlanView, path: Path): HTMLElement {
+    const inner = schemaAt(view.schema, path)?.items?.properties;
+    if (inner) return this.#list(view, path, Object.keys(inner));
     const field = planField(
       path,
       schemaAt(view.schema, path) ?? {},

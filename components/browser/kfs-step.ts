@@ -16,6 +16,7 @@ import { ask } from './runner.ts';
 import { StepRow } from './step-row.ts';
 import { StepValues } from './step-values.ts';
 import { store } from './store.ts';
+import { troubleList } from './trouble-list.ts';
 
 /** Runs that this page started: their output opens by itself. */
 const own = new Set<string>();
@@ -47,6 +48,9 @@ export class KfsStep extends HTMLElement {
   #more = h('div', { class: 'kfs-more' });
   #output = new LiveOutput(`Output of ${this.dataset.step}`);
   #verdict = h('div', { class: 'kfs-verdict', hidden: true });
+  #cures = h('div', { class: 'kfs-cures', hidden: true });
+  /** The failed run whose rows are shown, or were asked for. */
+  #cured: string | undefined;
   #values = new StepValues(this.dataset.step ?? '');
   #undo: (() => void)[] = [];
   #said = new Map<string, string>();
@@ -85,7 +89,7 @@ export class KfsStep extends HTMLElement {
   #build(): void {
     this.#more.append(this.#fold, this.#all, this.#here);
     const controls = h('div', { class: 'kfs-controls not-content' }, this.#list, this.#notice, this.#more);
-    controls.append(this.#output.element, this.#verdict);
+    controls.append(this.#output.element, this.#verdict, this.#cures);
     const figure = this.querySelector(':scope > :is(.kfs-listing, .expressive-code, figure, pre)');
     if (figure) figure.after(controls, this.#values.element);
     else this.append(controls, this.#values.element);
@@ -104,6 +108,7 @@ export class KfsStep extends HTMLElement {
     this.dataset.state = summary(cells);
     this.#announce(cells);
     this.#explain(cells, agrees);
+    void this.#showCures(cells.find(({ status }) => status === 'failed' || status === 'drifted')?.run);
     const able = store.link === 'on' && agrees;
     const waiting = cells.filter(({ status }) => !['done', 'skipped', 'running', 'hands'].includes(status));
     this.#all.replaceChildren(
@@ -274,6 +279,16 @@ export class KfsStep extends HTMLElement {
       h('p', {}, `The check failed with exit status ${info.check.status}:`),
       h('pre', {}, said),
     );
+  }
+
+  async #showCures(run: string | undefined): Promise<void> {
+    if (run === this.#cured || store.link !== 'on') return;
+    this.#cured = run;
+    show(this.#cures, false);
+    const found = run === undefined ? undefined : await ask({ type: 'run.troubles', run }, () => {});
+    if (!found?.troubles.length || run !== this.#cured) return;
+    this.#cures.replaceChildren(h('p', {}, 'The book knows this message:'), troubleList(found.troubles));
+    show(this.#cures, true);
   }
 
   /** State changes of this step, for who cannot see them. */

@@ -43,6 +43,8 @@ const LABELS: Record<string, string> = {
     mac: 'MAC address',
     api: 'The Kubernetes API',
     ssh: 'Logging in',
+    network: 'Your network',
+    backup: 'Backups',
   },
   ...{
     pods: 'Addresses for pods',

@@ -3,7 +3,13 @@ import { type NextStep, type Standing, standingOf } from '../../runner/progress.
 import { store } from './store.ts';
 
 export const standing = (): Standing | undefined =>
-  store.book && standingOf(store.book, id => store.cellsOf(id), store.plan);
+  store.book &&
+  standingOf(
+    store.book,
+    id => store.cellsOf(id),
+    store.plan,
+    store.book.routes.find(({ name }) => name === store.route),
+  );
 
 /** A page that the reader hasn't begun is read from its top. */
 export const hrefOf = ({ page, step, opensPage }: NextStep): string =>

@@ -30,6 +30,8 @@ class Store {
   book: BookInfo | undefined;
   plan: PlanInfo | null = null;
   planProblem: string | undefined;
+  /** The name of the reader's route. */
+  route: string | undefined;
   series: SeriesInfo | undefined;
   shells: ShellInfo[] = [];
   #steps = new Map<string, StepInfo>();
@@ -107,9 +109,16 @@ class Store {
     }
   }
 
-  #take({ book, plan, planProblem, cells }: Extract<ServerMessage, { type: 'book' | 'welcome' }>): void {
+  #take({
+    book,
+    plan,
+    planProblem,
+    route,
+    cells,
+  }: Extract<ServerMessage, { type: 'book' | 'welcome' }>): void {
     this.book = book;
     this.plan = plan;
+    this.route = route;
     this.planProblem = planProblem;
     this.#steps = new Map(book.steps.map(step => [step.id, step]));
     this.#cells = new Map();

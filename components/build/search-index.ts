@@ -1,5 +1,5 @@
 /**
- * The search index, written once more. Starlight has Pagefind write it and then ends Pagefind at once, so that on a busy
+ * The search index. Starlight would have Pagefind write it and then end Pagefind at once, so that on a busy
  * host its last file (`pagefind-entry.json`) came out empty one time in eight, and the site had no search. Here Pagefind
  * gives the files, and they are written by us.
  */
@@ -10,7 +10,6 @@ import type { AstroIntegration } from 'astro';
 import { close, createIndex, type PagefindIndex } from 'pagefind';
 import type { GlossaryTerm } from '../../runner/book/glossary.ts';
 
-/** Comes after Starlight, whose files it replaces. */
 export function searchIndex(glossary: GlossaryTerm[]): AstroIntegration {
   return {
     name: 'search-index',

@@ -72,7 +72,7 @@ export function attributesOf(step: Step): Record<string, string> {
   return {
     id: `step-${step.id}`,
     role: 'group',
-    'aria-label': `${KIND_WORDS[step.kind]} ${step.id}`,
+    'aria-label': `${step.drill && step.kind === 'show' ? 'Drill' : KIND_WORDS[step.kind]} ${step.id}`,
     'data-step': step.id,
     'data-kind': step.kind,
     'data-digest': step.digest,

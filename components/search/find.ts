@@ -1,4 +1,6 @@
-/** From what a reader types to places in the book, with Pagefind's index. */
+/** From what a reader types to places in the book, with Pagefind's index and the rows of What can go wrong. */
+import type { Trouble } from '../../runner/book/manifest.ts';
+import { matchTroubles, plainText } from '../../runner/book/match-troubles.ts';
 
 interface Excerpt {
   url: string;
@@ -28,7 +30,7 @@ export interface Hit extends Excerpt {
 }
 
 export interface Found {
-  /** Words that the book doesn't contain. There are no hits then. */
+  /** Words that the book doesn't contain. The hits are for the others. */
   unknown: string[];
   /** Each fetches its text when it's called. */
   hits: (() => Promise<Hit>)[];
@@ -46,7 +48,24 @@ export const RANKING = {
 /** The words of a question that say nothing about its subject. */
 const FILLERS = new Set('a an the what is are does do how i to can my of why where'.split(' '));
 
-export async function find(pagefind: Pagefind, query: string): Promise<Found> {
+/** The rows that quote a pasted message come first. `base` ends with a slash. */
+export async function find(
+  pagefind: Pagefind,
+  troubles: Trouble[],
+  base: string,
+  query: string,
+): Promise<Found> {
+  const rows = matchTroubles(troubles, query).map(({ id, seen, means }) => async () => ({
+    url: `${base}trouble/#${id}`,
+    title: 'When something is wrong',
+    section: plainText(seen),
+    excerpt: plainText(means).replaceAll('&', '&amp;').replaceAll('<', '&lt;'),
+  }));
+  const { unknown, hits } = await findWords(pagefind, query);
+  return { unknown: rows.length > 0 ? [] : unknown, hits: [...rows, ...hits] };
+}
+
+async function findWords(pagefind: Pagefind, query: string): Promise<Found> {
   const typed = query
     .toLowerCase()
     .replace(/\?\s*$/, '')
@@ -57,8 +76,8 @@ export async function find(pagefind: Pagefind, query: string): Promise<Found> {
   const words = telling.length > 0 ? telling : typed;
   const known = await Promise.all(words.map(word => isPhrase || isInBook(pagefind, word)));
   const unknown = words.filter((_, index) => !known[index]);
-  if (words.length === 0 || unknown.length > 0) return { unknown, hits: [] };
-  const subject = words.join(' ');
+  if (unknown.length === words.length) return { unknown, hits: [] };
+  const subject = words.filter((_, index) => known[index]).join(' ');
   const [defined, headed, found] = await Promise.all([
     pagefind.search(null, { filters: { term: subject } }),
     typed.length > 1 && !isPhrase ? withHeading(pagefind, typed.join(' ')) : [],

@@ -1,9 +1,11 @@
 /** The search dialog. Its field is part of the page, so it takes the keyboard before the index has loaded. */
+import type { Trouble } from '../../runner/book/manifest.ts';
 import { h, setText, show } from '../browser/dom.ts';
 import { type Found, find, type Hit, type Pagefind, RANKING } from './find.ts';
 
 const AT_ONCE = 8;
 const TYPING_MS = 150;
+const BASE = import.meta.env.BASE_URL.replace(/\/*$/, '/');
 
 class SiteSearch extends HTMLElement {
   #dialog = this.querySelector('dialog')!;
@@ -12,6 +14,7 @@ class SiteSearch extends HTMLElement {
   #status = this.querySelector<HTMLElement>('[role="status"]')!;
   #more = this.querySelector<HTMLElement>('[data-more]')!;
   #pagefind: Promise<Pagefind> | undefined;
+  #troubles: Promise<Trouble[]> | undefined;
   #left: Found['hits'] = [];
   #searching = Promise.resolve();
   #turn = 0;
@@ -50,10 +53,9 @@ class SiteSearch extends HTMLElement {
   }
 
   #load(): Promise<Pagefind> {
-    const baseUrl = import.meta.env.BASE_URL.replace(/\/*$/, '/');
-    this.#pagefind ??= import(/* @vite-ignore */ `${baseUrl}pagefind/pagefind.js`).then(
+    this.#pagefind ??= import(/* @vite-ignore */ `${BASE}pagefind/pagefind.js`).then(
       async (pagefind: Pagefind) => {
-        await pagefind.options({ baseUrl, ranking: RANKING, excerptLength: 20 });
+        await pagefind.options({ baseUrl: BASE, ranking: RANKING, excerptLength: 20 });
         return pagefind;
       },
     );
@@ -66,7 +68,8 @@ class SiteSearch extends HTMLElement {
     if (turn !== this.#turn) return;
     const query = this.#input.value.trim();
     try {
-      const found = await find(await this.#load(), query);
+      this.#troubles ??= fetch(`${BASE}troubles.json`).then(response => response.json());
+      const found = await find(...(await Promise.all([this.#load(), this.#troubles])), BASE, query);
       if (turn !== this.#turn) return;
       this.#left = [...found.hits];
       await this.#showMore(turn, true);
@@ -112,7 +115,10 @@ class SiteSearch extends HTMLElement {
 }
 
 function summary({ unknown, hits }: Found, query: string): string {
-  if (unknown.length > 0) return `The book doesn’t contain ${unknown.map(word => `“${word}”`).join(' or ')}.`;
+  if (unknown.length > 0) {
+    const rest = hits.length > 0 ? ' These results are for the other words.' : '';
+    return `The book doesn’t contain ${unknown.map(word => `“${word}”`).join(' or ')}.${rest}`;
+  }
   return `${hits.length || 'No'} ${hits.length === 1 ? 'result' : 'results'} for ${query}`;
 }
 

@@ -4,14 +4,18 @@ import { join } from 'node:path';
 import { parse } from 'yaml';
 import type { CompiledBook } from '../../runner/book/compile.ts';
 import { type OutlinePage, titleOfBook } from '../../runner/book/outline.ts';
+import { stepById } from '../../runner/book/order.ts';
+import { isExtra } from '../../runner/book/routes.ts';
 
 export interface ShownPage {
   /** `before/rules`, the page's path. */
   slug: string;
   title: string;
   written: boolean;
-  /** How many steps it has; a chapter, all its pages. */
-  steps: number;
+  /** The reader's time. A chapter counts all its pages. */
+  allowMs: number;
+  /** All its steps are lessons or drills. */
+  optional: boolean;
   /** What holds at its end, as `book.yaml` says; may be nothing. */
   ends: string;
 }
@@ -41,11 +45,14 @@ export function shownOutline(folder: string, { outline, manifest }: CompiledBook
   );
   const shown = ({ slug, title }: OutlinePage): ShownPage => {
     const page = written.get(slug);
+    const steps = page?.steps.map(id => stepById(manifest, id)) ?? [];
+    const pages = manifest.chapters.find(chapter => chapter.slug === slug)?.pages ?? [page];
     return {
       slug,
       title: typographic(title || page?.title || slug),
       written: page !== undefined,
-      steps: page?.steps.length ?? 0,
+      allowMs: pages.reduce((sum, one) => sum + (one?.allowMs ?? 0), 0),
+      optional: steps.length > 0 && steps.every(isExtra),
       ends: typographic(ends.get(slug) ?? ''),
     };
   };

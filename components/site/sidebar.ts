@@ -16,10 +16,14 @@ export function sidebarOf(outline: ShownOutline, withOutlinePage: boolean): Star
         },
         ...chapter.pages
           .filter(page => page.written)
-          .map(({ slug, title }) => ({
+          .map(({ slug, title, optional }) => ({
             slug,
             label: title,
-            attrs: { 'data-chapter': slug, 'data-page-of': chapter.slug },
+            attrs: {
+              'data-chapter': slug,
+              'data-page-of': chapter.slug,
+              ...(optional && { 'data-optional': 'yes' }),
+            },
           })),
       ]),
     }));

@@ -165,6 +165,7 @@ test('the search answers a newcomer’s questions', { skip: noBrowser }, async (
   assert.ok((await best('add a machine')).some(link => link?.startsWith('many-machines/scale-out/')));
   assert.match((await best('replace a machine'))[0] ?? '', /replace-a-machine/);
   assert.deepEqual(await best('dachshund'), []);
+  assert.match((await best("BAD machine-n3 doesn't answer"))[0] ?? '', /^trouble\/#alerts-/);
   await page.close();
 });
 

@@ -12,6 +12,7 @@ export const TRIALS: Trials = {
   'a pod finds no node, and a claim of 4 TiB leaves nothing behind': largeClaim,
   "a volume that can't be read is marked in the repository": unreadableVolume,
   'a claim comes back from a full target': fullTarget,
+  'a restore says that it waits for the target, and SIGTERM ends it': silentTarget,
   'a damaged pack costs one file, and stays reported': damagedPack,
   'a read-only volume and the waiting pod cause one message each': messages,
   'the old login key opens nothing': replaceLoginKey,
@@ -75,6 +76,13 @@ kfs restore claim book/data-ledger-0
 kfs lab backups on
 kubectl delete pvc -n book data-ledger-0-restored`);
   return lacking(said, /restored book\/data-ledger-0 as/);
+}
+
+async function silentTarget(household: Household): Promise<string[]> {
+  const said = await household.shell(`kfs lab backups off
+timeout --preserve-status --kill-after=20 40 kfs restore claim book/desk || echo "status $?"
+kfs lab backups on`);
+  return lacking(said, /waiting up to \d+ seconds for the backups' target/, /status 130/);
 }
 
 /** The damage stays for the last trial. */

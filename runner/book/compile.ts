@@ -12,7 +12,9 @@ import { hooksOf } from './hooks.ts';
 import type { Chapter, Manifest, Page } from './manifest.ts';
 import { type Outline, type OutlineChapter, outlineFromFiles, outlineFromYaml } from './outline.ts';
 import { proceduresOf } from './procedures.ts';
+import { routeOf } from './routes.ts';
 import { crossFindings } from './rules/cross.ts';
+import { troublesOf } from './troubles.ts';
 
 export { findStep, stepById } from './order.ts';
 
@@ -88,8 +90,7 @@ function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
   const steps = compiled.flatMap(one => one.steps);
   const pages = new Map(compiled.map(({ page }) => [page.slug, page]));
   const digest = createHash('sha256').update(JSON.stringify(steps.map(step => [step.id, step.digest])));
-  return {
-    format: 1,
+  const contents = {
     parts: outline.parts.map(part => ({
       slug: part.slug,
       title: part.title,
@@ -99,9 +100,16 @@ function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
       part.chapters.flatMap(chapter => toChapter(chapter, part.slug, pages)),
     ),
     steps,
+  };
+  const troubles = compiled.flatMap(({ page, parsed }) => troublesOf(parsed.troubles, page.slug, page.title));
+  return {
+    format: 1,
+    ...contents,
     hooks: hooksOf(outline.hooks, steps),
     ...(outline.procedures && { procedures: proceduresOf(outline.procedures, steps) }),
     ...(outline.retired && { retired: outline.retired }),
+    ...(outline.routes && { routes: outline.routes.routes.map(route => routeOf(route, contents)) }),
+    ...(troubles.length > 0 && { troubles }),
     health: healthTestsIn(compiled),
     digest: digest.digest('hex'),
   };

@@ -14,6 +14,7 @@ import { placeNotes } from './notes.ts';
 import { pagesOf } from './outline.ts';
 import { isRead } from './parse.ts';
 import { procedureFindings } from './procedures.ts';
+import { routeFindings } from './routes.ts';
 import { blackBox } from './rules/black-box.ts';
 import { crlf } from './rules/crlf.ts';
 import { drillFindings } from './rules/drills.ts';
@@ -91,6 +92,7 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
       ...turnFindings(book.manifest),
       ...drillFindings(book.manifest),
       ...hookFindings(book.outline.hooks, book.manifest.hooks),
+      ...routeFindings(book.outline.routes, book.manifest),
       ...procedureFindings(book.outline.procedures, book.manifest.steps),
     ]),
     notices: linted.flatMap(({ notice }) => notice ?? []),

@@ -145,6 +145,38 @@ export interface HealthTest extends Check {
   services: string[];
 }
 
+/** A way through the book. */
+export interface Route {
+  name: string;
+  title: string;
+  about: string;
+  /** The lab runs it by itself. */
+  lab?: boolean;
+  /** In reading order. */
+  steps: string[];
+  allowMs: number;
+}
+
+/** A piece of a table's cell. */
+export interface Span {
+  text: string;
+  code?: boolean;
+  emphasis?: boolean;
+  href?: string;
+}
+
+/** A row of a table What can go wrong. */
+export interface Trouble {
+  /** Its anchor on the page When something is wrong. */
+  id: string;
+  page: string;
+  /** Of the page. */
+  title: string;
+  seen: Span[];
+  means: Span[];
+  todo: Span[];
+}
+
 export interface Manifest {
   format: 1;
   parts: Part[];
@@ -156,6 +188,8 @@ export interface Manifest {
   procedures?: Record<string, string[]>;
   /** The ids of earlier editions' steps, each with the step that replaces it. */
   retired?: Record<string, string>;
+  routes?: Route[];
+  troubles?: Trouble[];
   health: HealthTest[];
   /** sha256 hex over every step's digest and the order. */
   digest: string;

@@ -4,6 +4,7 @@ import { parseDocument } from 'yaml';
 import type { Finding } from './finding.ts';
 import type { WrittenHooks } from './hooks.ts';
 import { type Repository, repositoryOf } from './repository.ts';
+import type { WrittenRoute, WrittenRoutes } from './routes.ts';
 import { slugOfFile } from './slug.ts';
 
 export interface OutlinePage {
@@ -29,6 +30,7 @@ export interface Outline {
   pages: string[];
   hooks?: WrittenHooks;
   procedures?: WrittenHooks;
+  routes?: WrittenRoutes;
   retired?: Record<string, string>;
   repository?: Repository;
   findings: Finding[];
@@ -43,6 +45,7 @@ interface Written {
   repository?: unknown;
   hooks?: WrittenHooks['steps'];
   procedures?: WrittenHooks['steps'];
+  routes?: WrittenRoute[];
   retired?: Record<string, string>;
   parts?: (WrittenPage & { numbered?: boolean; chapters?: (WrittenPage & { pages?: WrittenPage[] })[] })[];
 }
@@ -76,6 +79,7 @@ export function outlineFromYaml(yaml: string, file: string, files: readonly stri
     ...(written.retired && { retired: written.retired }),
     ...(written.hooks && { hooks: { steps: written.hooks, place: placeOf('hooks') } }),
     ...(written.procedures && { procedures: { steps: written.procedures, place: placeOf('procedures') } }),
+    ...(written.routes && { routes: { routes: written.routes, place: placeOf('routes') } }),
     ...(repository && { repository }),
     parts,
     pages: others.filter(path => !path.includes('/')),

@@ -8,6 +8,7 @@ import { parseDocument } from 'yaml';
 import type { Place } from '../../base/errors.ts';
 import type { Finding } from './finding.ts';
 import { Slugger } from './slug.ts';
+import { rowsOf, TROUBLE_ANCHOR, type TroubleRow } from './troubles.ts';
 
 /** The features that the site's Markdown processor has on; anchors depend on them (`--` becomes one dash). */
 const FEATURES = { frontmatter: true, gfm: true, directive: true, smartPunctuation: true } as const;
@@ -74,6 +75,7 @@ export interface ParsedChapter {
   links: Link[];
   terms: Term[];
   notes: NoteList[];
+  troubles: TroubleRow[];
   /** Ids that the page has beside its headings', from elements written in it. */
   ids: string[];
   findings: Finding[];
@@ -100,6 +102,7 @@ export function parseChapter(source: string, file: string): ParsedChapter {
     links: [],
     terms: [],
     notes: [],
+    troubles: [],
     ids: [],
     findings: [],
   };
@@ -114,6 +117,8 @@ export function parseChapter(source: string, file: string): ParsedChapter {
 function walk(node: Node, chapter: ParsedChapter, slugger: Slugger): void {
   if (node.type === 'yaml') readFront(node, chapter);
   else if (node.type === 'heading') addHeading(node, chapter, slugger);
+  else if (node.type === 'table' && chapter.headings.at(-1)?.anchor === TROUBLE_ANCHOR)
+    chapter.troubles.push(...rowsOf(node));
   else if (node.type === 'code') chapter.fences.push(toFence(node, chapter));
   else if (node.type === 'link' || node.type === 'definition' || node.type === 'image')
     chapter.links.push({ url: node.url, place: placeOf(node, chapter.file) });

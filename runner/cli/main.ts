@@ -15,6 +15,7 @@ export const COMMANDS: Record<string, () => Promise<{ register(program: Command)
   run: () => import('./commands/run.ts'),
   stop: () => import('./commands/stop.ts'),
   status: () => import('./commands/status.ts'),
+  route: () => import('./commands/route.ts'),
   health: () => import('./commands/health.ts'),
   check: () => import('./commands/check.ts'),
   accept: () => import('./commands/accept.ts'),

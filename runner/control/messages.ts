@@ -19,6 +19,7 @@ const request = z.discriminatedUnion('type', [
       what: names,
       from: name.optional(),
       to: name.optional(),
+      route: name.optional(),
       stale: flag,
       drills: flag,
       subjects: names.optional(),

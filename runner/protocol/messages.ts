@@ -7,7 +7,7 @@
  */
 
 import type { ErrorCode } from '../../base/errors.ts';
-import type { StepKind } from '../book/manifest.ts';
+import type { Span, StepKind, Trouble } from '../book/manifest.ts';
 import type { Health } from '../cluster/health/model.ts';
 import type { Cell, JournalEvent, RunMode } from '../events.ts';
 import type { LabPreparation, LabSwitch } from '../lab/messages.ts';
@@ -18,7 +18,7 @@ export type * from '../cluster/health/model.ts';
 export type { Cell, CellStatus, JournalEvent, Outcome, RunMode } from '../events.ts';
 export type * from '../lab/messages.ts';
 export type * from './views.ts';
-export type { CertificateSummary, StepKind };
+export type { CertificateSummary, Span, StepKind, Trouble };
 
 /** Raised when an older page could not understand the server, or the other way round. */
 export const VERSION = 1;
@@ -105,6 +105,10 @@ export type ClientMessage =
   | { type: 'shell.open'; request: number; machine: string; size: Size }
   | { type: 'shell.close'; request: number; shell: number }
   | { type: 'run.info'; request: number; run: string }
+  /** The rows of What can go wrong that match a failed run. */
+  | { type: 'run.troubles'; request: number; run: string }
+  /** Chooses the reader's route. */
+  | { type: 'route'; request: number; name: string }
   | { type: 'runs'; request: number; step: string; subject: string }
   | { type: 'plan.view'; request: number; edits: PlanEdit[] }
   | { type: 'plan.save'; request: number; edits: PlanEdit[]; digest: string }
@@ -135,6 +139,8 @@ export interface Replies {
   'shell.open': { shell: number };
   'shell.close': null;
   'run.info': RunInfo;
+  'run.troubles': { troubles: Trouble[] };
+  route: null;
   runs: { runs: RunInfo[] };
   'plan.view': PlanView;
   'plan.save': PlanView;
@@ -162,6 +168,7 @@ export type ServerMessage =
       plan: PlanInfo | null;
       /** Why the plan cannot be used, when its file is there. */
       planProblem?: string;
+      route?: string;
       cells: Cell[];
       series: SeriesInfo[];
       shells: ShellInfo[];
@@ -179,6 +186,7 @@ export type ServerMessage =
       book: BookInfo;
       plan: PlanInfo | null;
       planProblem?: string;
+      route?: string;
       cells: Cell[];
     }
   /** The book does not compile at the moment; the last good one stays. */
@@ -193,6 +201,7 @@ interface SeriesAsk {
   request: number;
   what: string[];
   to?: string;
+  route?: string;
   stale?: boolean;
   subjects?: string[];
   /** Digest of the book that the page shows. */

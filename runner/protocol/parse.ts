@@ -9,6 +9,7 @@ const digest = z.string().regex(/^[0-9a-f]{64}$/);
 const selection = {
   what: z.array(name).max(500),
   to: name.optional(),
+  route: name.optional(),
   stale: z.boolean().optional(),
   subjects: z.array(name).max(500).optional(),
   book: digest,
@@ -76,6 +77,8 @@ const client = z.discriminatedUnion('type', [
   asked('shell.open', { machine: name, size }),
   asked('shell.close', { shell: number }),
   asked('run.info', { run: name }),
+  asked('run.troubles', { run: name }),
+  asked('route', { name }),
   asked('runs', { step: name, subject: name }),
   asked('plan.view', { edits }),
   asked('plan.save', { edits, digest: z.union([digest, z.literal('')]) }),

@@ -2,7 +2,7 @@
  * What the messages carry: the book, the plan and the runs as a page needs them. THIS FILE IS IMPORTED
  * IN BOTH SERVER- AND BROWSER-SIDE CODE: types only.
  */
-import type { Page, Step } from '../book/manifest.ts';
+import type { Page, Route, Step } from '../book/manifest.ts';
 import type { Outcome, RunMode } from '../events.ts';
 
 /** A step without its text: the page has that already. */
@@ -47,6 +47,7 @@ export interface BookInfo {
   parts: { slug: string; title: string; chapters: string[] }[];
   chapters: ChapterInfo[];
   steps: StepInfo[];
+  routes: Route[];
 }
 export interface MachineInfo {
   name: string;

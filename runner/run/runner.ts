@@ -44,6 +44,8 @@ export interface Selection {
   from?: string;
   /** Stop after this step ("run to here"), or after the last one of a chapter or part. */
   to?: string;
+  /** Only the steps of the route with this name. */
+  route?: string;
   /** Only what is stale. */
   stale?: boolean;
   /** Also the drills that aren't named, on real machines. */

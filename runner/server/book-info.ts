@@ -16,6 +16,7 @@ export function bookInfo(manifest: Manifest): BookInfo {
       pages: pages.map(page => ({ slug: page.slug, title: page.title, allowMs: page.allowMs })),
     })),
     steps: manifest.steps.map(stepInfo),
+    routes: manifest.routes ?? [],
   };
 }
 

@@ -6,6 +6,8 @@ import type { Cell, RunEvent } from '../events.ts';
 import type { ServerMessage } from '../protocol/messages.ts';
 import { keyOf } from '../run/cells/subjects.ts';
 import type { Runner } from '../run/runner.ts';
+import { chosenRoute } from '../run/chosen-route.ts';
+import type { StatePaths } from '../state.ts';
 import { bookInfo, planInfo } from './book-info.ts';
 import { LabDesk } from './lab-desk.ts';
 import { RunSource } from './run-source.ts';
@@ -28,12 +30,14 @@ export class Hub {
   readonly shells: Shells;
   readonly lab: LabDesk;
   planProblem: string | undefined;
+  #paths: StatePaths;
   #sources = new Map<string, RunSource>();
   #known = new Map<string, string>();
   #timer: NodeJS.Timeout | undefined;
   #unsubscribe: () => void;
 
-  constructor(runner: Runner, server: string) {
+  constructor(runner: Runner, server: string, paths: StatePaths) {
+    this.#paths = paths;
     this.runner = runner;
     this.server = server;
     this.series = new Series(runner, series => this.broadcast({ type: 'series', series }));
@@ -85,7 +89,9 @@ export class Hub {
 
   #everything() {
     const { runner, planProblem } = this;
+    const route = chosenRoute(runner.manifest(), this.#paths);
     return {
+      ...(route && { route: route.name }),
       book: bookInfo(runner.manifest()),
       plan: planInfo(runner.plan()),
       ...(planProblem !== undefined && { planProblem }),

@@ -6,6 +6,9 @@ import type { Ask, AskType, Replies } from '../protocol/messages.ts';
 import { subjectsOfStep } from '../run/cells/subjects.ts';
 import { environmentOf } from '../run/environment.ts';
 import type { Selection } from '../run/runner.ts';
+import { isGood } from '../events.ts';
+import { chooseRoute } from '../run/chosen-route.ts';
+import { troublesOfRun } from '../run/troubles.ts';
 import type { StatePaths } from '../state.ts';
 import type { Certificates } from './certificates.ts';
 import type { HealthDesk } from './health-desk.ts';
@@ -16,6 +19,9 @@ import { Refused } from './refused.ts';
 import type { Runs } from './runs.ts';
 import { titleOf } from './series.ts';
 import type { Source } from './source.ts';
+
+/** How much of a failed run's output is compared with the tables. */
+const END_BYTES = 4096;
 
 /** What the answers are made from. */
 export interface Services {
@@ -121,6 +127,23 @@ const ANSWERS: Answers = {
   },
 
   'run.info': ({ runs }, _client, { run }) => runs.info(run),
+  'run.troubles': ({ hub: { runner }, runs }, _client, { run }) => {
+    const { step, outcome, check, reason = '', bytes = 0 } = runs.info(run);
+    if (!outcome || isGood(outcome)) return { troubles: [] };
+    const end = runner.transcript(run, Math.max(0, bytes - END_BYTES), END_BYTES).bytes;
+    // The check before the step fails as a rule, so it explains nothing.
+    const checked = check && !check.holds && check.phase !== 'before' ? check.output : '';
+    return {
+      troubles: troublesOfRun(runner.manifest(), step, [Buffer.from(end).toString(), checked, reason]),
+    };
+  },
+
+  route: ({ hub, paths }, _client, { name }) => {
+    chooseRoute(hub.runner.manifest(), paths, name);
+    hub.announceBook();
+    return null;
+  },
+
   runs: ({ hub, runs }, _client, { step, subject }) => {
     assertCell(hub, step, subject);
     return { runs: runs.of(step, subject) };
@@ -173,8 +196,9 @@ function assertBook({ runner }: Hub, digest: string): void {
 
 function selectionOf(hub: Hub, ask: Asked<'series' | 'series.preview'>): Selection {
   assertBook(hub, ask.book);
-  const { what, to, stale, subjects } = ask;
+  const { what, to, route, stale, subjects } = ask;
   const selection: Selection = { what, ...(to !== undefined && { to }) };
+  if (route) selection.route = route;
   if (stale) selection.stale = true;
   if (subjects) selection.subjects = subjects;
   for (const name of to === undefined ? what : [...what, to]) assertNamed(hub, name);

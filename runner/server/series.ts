@@ -120,10 +120,11 @@ export class Series {
   }
 }
 
-export function titleOf(manifest: Manifest, { what, to, stale }: Selection): string {
+export function titleOf(manifest: Manifest, { what, to, route, stale }: Selection): string {
   const pages = manifest.chapters.flatMap(chapter => chapter.pages);
   const titles = pages.filter(({ slug }) => what.includes(slug)).map(({ title }) => title);
-  const where = titles.join(', ') || what.join(', ') || 'the whole book';
+  const whole = manifest.routes?.find(({ name }) => name === route)?.title ?? 'the whole book';
+  const where = titles.join(', ') || what.join(', ') || whole;
   if (to !== undefined) return `${where}, to ${to}`;
   return stale ? `what is stale in ${where}` : where;
 }

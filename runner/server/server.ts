@@ -37,7 +37,7 @@ export interface RunningServer {
 
 export async function startServer({ runner, paths, site, port }: ServerOptions): Promise<RunningServer> {
   const door: Door = { port, token: randomBytes(32).toString('hex') };
-  const hub = new Hub(runner, randomBytes(8).toString('hex'));
+  const hub = new Hub(runner, randomBytes(8).toString('hex'), paths);
   const runs = new Runs(paths);
   const plan = new PlanDesk(hub, paths.plan);
   let pages = { serve: serveSite(site.folder), scripts: site.scripts };

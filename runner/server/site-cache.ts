@@ -35,9 +35,9 @@ const MAKERS = [
   'base/duration.ts',
   'runner/book',
   'runner/cli',
+  'runner/cluster/health',
   'runner/events.ts',
-  'runner/plan/schema.ts',
-  'runner/plan/variables.ts',
+  'runner/plan',
   'runner/progress.ts',
   'runner/protocol',
   // The pages show files of these.

@@ -1,6 +1,9 @@
 /** `kfs run`: the book without a browser. */
 
 import { type Command, Option } from 'commander';
+import type { Route } from '../../book/manifest.ts';
+import { routeNamed } from '../../book/routes.ts';
+import { chooseRoute, chosenRoute } from '../../run/chosen-route.ts';
 import { forgetCaughtUp } from '../../cluster/join/absent.ts';
 import { assertKnown, openOrAttach } from '../../cluster/open.ts';
 import { impactText, upgradeAdvice } from '../../cluster/upgrade/impact.ts';
@@ -19,6 +22,7 @@ interface RunFlags extends ShownFlags {
   from?: string;
   to?: string;
   on?: string[];
+  route?: string;
   stale?: boolean;
   drills?: boolean;
   force?: boolean;
@@ -33,8 +37,9 @@ interface RunFlags extends ShownFlags {
 
 const HELP = `
 Name step ids, chapters (one-machine/etcd), or parts (one-machine), in any
-combination. Without a name, the command runs the whole book. The first run asks
-whether you want to use the lab or your own machines.
+combination. Without a name, the command runs the route that you have chosen
+with kfs route, or else the whole book. The first run asks whether you want to
+use the lab or your own machines.
 
 The steps run in the book's order, each on all machines that it's for. The
 command skips steps whose check already passes. If a step fails on a machine,
@@ -46,6 +51,7 @@ On real machines, drills run only if you name them or their page, or add
 In the lab, the command saves each chapter's end. If you start again with empty
 disks, it restores the last end that is still up to date.
 
+  kfs run --route see-it-work    build a cluster in the lab, until a pod answers
   kfs run --lab                  run the whole book in the lab
   kfs run one-machine/etcd       run a chapter with all its pages
   kfs run --to etcd-start        run everything from the first page to this step
@@ -62,9 +68,10 @@ export function register(program: Command): void {
   program
     .command('run')
     .description('run steps, chapters, or the whole book without a browser')
-    .argument('[what...]', 'steps, pages, chapters, or parts (default: the whole book)')
+    .argument('[what...]', 'steps, pages, chapters, or parts (default: your route, or the whole book)')
     .option('--from <name>', 'start with this step or chapter')
     .option('--to <name>', 'end after this step or chapter')
+    .option('--route <name>', 'choose this route through the book, and run its steps')
     .option('--on <machine...>', 'run steps only for these machines (or workstation)')
     .option('--stale', 'run only stale steps, and new ones that they need')
     .option('--drills', 'also run the drills, which reboot and disturb your machines (in the lab: always)')
@@ -99,9 +106,13 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
   const { from, to, stale, drills, on, destroy } = flags;
   let runner = await openOrAttach(context);
   try {
-    const limits = { from, to, stale, drills };
+    const route = routeFor(runner, what, flags, context);
+    const limits = { from, to, stale, drills, ...(route && { route: route.name }) };
+    const lab = flags.lab || (route?.lab && (flags.route !== undefined || !runner.plan()));
     const inLab =
-      !flags.dryRun && (await chooseMachines(runner, { what, on, destroy }, limits, flags, context));
+      !flags.dryRun && (await chooseMachines(runner, { what, on, destroy }, limits, { lab }, context));
+    if (flags.route !== undefined && !flags.dryRun)
+      chooseRoute(runner.manifest(), context.paths, flags.route);
     const asked = selectionOf(runner, { what, on, destroy }, limits);
     const leftOut = runner.leftOut(asked.selection);
     if (flags.dryRun) {
@@ -145,6 +156,13 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
   }
 }
 
+/** The chosen route counts only if the command says nothing else about which steps it means. */
+function routeFor(runner: Runner, what: string[], flags: RunFlags, { paths }: Globals): Route | undefined {
+  if (flags.route !== undefined) return routeNamed(runner.manifest(), flags.route);
+  const isLimited = what.length > 0 || flags.from || flags.to || flags.stale || flags.drills;
+  return isLimited ? undefined : chosenRoute(runner.manifest(), paths);
+}
+
 function tellLeftOut(text: string): void {
   if (text) process.stderr.write(`${text}\n`);
 }
@@ -153,7 +171,7 @@ function tellLeftOut(text: string): void {
 function chooseMachines(
   runner: Runner,
   words: Words,
-  limits: Pick<Selection, 'from' | 'to'>,
+  limits: Pick<Selection, 'from' | 'to' | 'route'>,
   flags: RunFlags,
   context: Globals,
 ): Promise<boolean> {

@@ -11,6 +11,7 @@ import { ofLab } from '../../plan/plan.ts';
 import { standingOf } from '../../progress.ts';
 import { readCells } from '../../run/cells/read-cells.ts';
 import { isUnaskedDrill } from '../../run/series/selection.ts';
+import { chosenRoute } from '../../run/chosen-route.ts';
 import { globals, paint } from '../context.ts';
 import { tellDue } from '../terminal/due.ts';
 import { matrixText, SIGN } from '../terminal/matrix.ts';
@@ -36,7 +37,7 @@ export function register(program: Command): void {
   program
     .command('status')
     .description('show the state of each step on each machine, and the next step')
-    .argument('[what...]', 'steps, pages, chapters, or parts (default: the whole book)')
+    .argument('[what...]', 'steps, pages, chapters, or parts (default: your route, or the whole book)')
     .option('--reasons', 'print a line for each step and machine, with the reason for the state')
     .addOption(
       new Option('--chapters', 'print a line for each chapter, with the time that is left').conflicts(
@@ -54,9 +55,10 @@ export function register(program: Command): void {
       assertKnown(manifest, what);
       const plan = planOrNull(context);
       const all = readCells({ manifest, plan, paths: context.paths });
-      const cells = select(manifest, all, what);
+      const route = what.length === 0 ? chosenRoute(manifest, context.paths) : undefined;
+      const cells = select(manifest, all, route?.steps ?? what);
       const byStep = Map.groupBy(all, ({ step }) => step);
-      const standing = standingOf(manifest, id => byStep.get(id) ?? [], plan && { lab: ofLab(plan) });
+      const standing = standingOf(manifest, id => byStep.get(id) ?? [], plan && { lab: ofLab(plan) }, route);
       const named = new Set(manifest.steps.filter(isNamed(manifest, what)).map(({ chapter }) => chapter));
       standing.chapters = standing.chapters.filter(({ slug }) => named.has(slug));
       if (context.json)

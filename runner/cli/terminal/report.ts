@@ -6,6 +6,8 @@ import { isGood, type Outcome, type RunEvent, type RunFinished, type RunStarted 
 import { type ChapterTime, chapterTimes } from '../../publish/chapter-times.ts';
 import { lastLine } from '../../run/attempt/words.ts';
 import type { RunResult } from '../../run/runner.ts';
+import { plainText } from '../../book/match-troubles.ts';
+import { troublesOfRun } from '../../run/troubles.ts';
 import { paint } from '../context.ts';
 import { withColours } from './printed.ts';
 import { Screen } from './screen.ts';
@@ -103,6 +105,7 @@ export function terminalReporter(
         // A line that is written to the alternate screen would vanish with it.
         if (live.size === 0) screen.restore();
         if (run) screen.tell(finished(run, event, { took: now() - run.begun, width, verbose }));
+        if (run && !isGood(event.outcome)) screen.tell(cures(manifest, run, event));
         screen.status(runningNow(live));
       }
     },
@@ -166,6 +169,17 @@ function finished(
   // A requirement is its own check: it has been printed already.
   if (check && check !== output) lines.push(paint('dim', '    the check printed:\n'), indented(check));
   return lines.join('');
+}
+
+/** The rows of What can go wrong that match. */
+function cures(manifest: Manifest, { started, tail, check }: Live, { outcome, reason }: RunFinished): string {
+  const texts = [tail.text(40), outcome === 'check-failed' ? check : '', reason];
+  return troublesOfRun(manifest, started.step, texts)
+    .map(({ title, seen, means, todo }) => {
+      const where = paint('dim', `(${title}, What can go wrong)`);
+      return `  → ${plainText(seen)} ${where}\n${indented(`${plainText(means)}\n${plainText(todo)}`)}`;
+    })
+    .join('');
 }
 
 const indented = (body: string): string => (body ? `${body.replace(/^/gm, '    ')}\n` : '');

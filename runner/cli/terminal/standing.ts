@@ -1,5 +1,5 @@
 /** Where the reader is, for `kfs status`: a line for each chapter, and the next step. */
-import { type ChapterStanding, type Standing, standingWords, timeWords } from '../../progress.ts';
+import { type ChapterStanding, endWords, type Standing, standingWords, timeWords } from '../../progress.ts';
 import { paint } from '../context.ts';
 import { SIGN } from './matrix.ts';
 
@@ -24,12 +24,12 @@ export function chaptersText({ chapters }: Standing): string {
 }
 
 export function nextText(standing: Standing): string {
-  const whole = `The whole book: ${standingWords(standing)}.\n`;
-  const { next } = standing;
-  if (!next) return `${whole}No step is left to do for your plan.\n`;
+  const { next, route } = standing;
+  const whole = `${route?.title ?? 'The whole book'}: ${standingWords(standing)}.\n`;
+  if (!next) return `${whole}${endWords(standing)}\n${route ? '  → kfs health, or kfs route\n' : ''}`;
   const { step, cell, title, page } = next;
   const where = cell ? ` on ${cell.subject}${cell.status === 'todo' ? '' : ` (${cell.status})`}` : '';
-  const command = cell ? `kfs run ${page}` : 'kfs plan init';
+  const command = cell ? `kfs run${route ? '' : ` ${page}`}` : 'kfs plan init';
   const isUnderWay = cell !== undefined && ['running', 'lost', 'hands'].includes(cell.status);
   return `${whole}Next: ${paint('bold', step)}${where}, in ${title}\n${isUnderWay ? '' : `  → ${command}\n`}`;
 }

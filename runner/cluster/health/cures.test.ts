@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readBook } from '../../book/compile.ts';
 import { CHECKOUT } from '../../state.ts';
-import { cureOfTest, PAGES } from './cures.ts';
+import { cureOfTest } from './cures.ts';
+import { PAGES } from './pages.ts';
 import { SUBJECTS } from './parts.ts';
 import { VOLUMES_STEP } from './summaries.ts';
 

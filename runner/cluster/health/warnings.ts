@@ -1,5 +1,6 @@
 /** What the details show and no fault explains. A warning doesn't change the verdict. */
-import { cureOfTest, PAGES, RENEW } from './cures.ts';
+import { cureOfTest, RENEW } from './cures.ts';
+import { PAGES } from './pages.ts';
 import type { Finding, MachineHealth, Part } from './model.ts';
 import { withoutKeepalived } from './reserve.ts';
 import type { Seen } from './seen.ts';

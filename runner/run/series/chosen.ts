@@ -4,10 +4,11 @@ import { KfsError } from '../../../base/errors.ts';
 import type { Manifest, Step } from '../../book/manifest.ts';
 import { isNamed } from '../../book/named.ts';
 import { refuseRetired } from '../../book/retired.ts';
+import { routeNamed } from '../../book/routes.ts';
 import type { Selection } from '../runner.ts';
 
 /** In the book's order. Throws step-unknown for a name that the book does not have. */
-export function chosenSteps(manifest: Manifest, { what, from, to }: Selection): Step[] {
+export function chosenSteps(manifest: Manifest, { what, from, to, route }: Selection): Step[] {
   const { steps } = manifest;
   for (const name of what) spanOf(manifest, name);
   const begin = from === undefined ? undefined : spanOf(manifest, from);
@@ -17,7 +18,10 @@ export function chosenSteps(manifest: Manifest, { what, from, to }: Selection): 
       next: `write \`--from ${to} --to ${from}\``,
     });
   }
-  return steps.slice(begin?.first, end?.next).filter(isNamed(manifest, what));
+  return steps
+    .slice(begin?.first, end?.next)
+    .filter(isNamed(manifest, what))
+    .filter(isNamed(manifest, route === undefined ? [] : routeNamed(manifest, route).steps));
 }
 
 interface Span {

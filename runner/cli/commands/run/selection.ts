@@ -18,7 +18,7 @@ export interface Asked {
 export function selectionOf(
   runner: Runner,
   words: Words,
-  limits: Pick<Selection, 'from' | 'to' | 'stale' | 'drills'>,
+  limits: Pick<Selection, 'from' | 'to' | 'route' | 'stale' | 'drills'>,
 ): Asked {
   const known = { manifest: runner.manifest(), plan: runner.plan() };
   const { what, on, destroy } = sortWords(known, words);

@@ -1,0 +1,17 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { planJsonSchema } from '../../runner/plan/schema.ts';
+import { fieldsOf } from '../site/plan-fields.ts';
+import { sectionsOf } from './plan-sections.ts';
+
+test('the form has every field of the plan', () => {
+  const schema = planJsonSchema();
+  const inForm = sectionsOf(schema).flatMap(({ paths }) => paths.map(path => path.join('.')));
+  const isCovered = (path: string) =>
+    inForm.some(one => `${one}.`.startsWith(`${path}.`) || path.startsWith(`${one}[]`));
+  assert.deepEqual(
+    fieldsOf(schema).filter(({ path }) => !path.startsWith('machines') && !isCovered(path)),
+    [],
+  );
+  assert.ok(inForm.includes('backup.target'));
+});

@@ -1,0 +1,31 @@
+/** The sections of the plan's form. They follow from the schema, so that a new field appears by itself. */
+import type { PlanSchema } from '../../runner/protocol/messages.ts';
+import { labelOf, type Path } from './plan-edits.ts';
+
+export interface Section {
+  title: string;
+  paths: Path[];
+  folded: boolean;
+}
+
+/** Fields outside of any group, which most readers leave alone. */
+const RANGES = ['pods', 'services'];
+
+/** Without the machines. A group is folded away unless the plan requires it. */
+export function sectionsOf({ properties = {}, required = [] }: PlanSchema): Section[] {
+  const fields = Object.entries(properties).filter(([key]) => key !== 'machines');
+  const single = fields.filter(([, field]) => !field.properties).map(([key]) => key);
+  const pathsOf = (isRange: boolean) =>
+    single.filter(key => RANGES.includes(key) === isRange).map(key => [key]);
+  return [
+    { title: 'The cluster', paths: pathsOf(false), folded: false },
+    { title: 'Addresses inside the cluster', paths: pathsOf(true), folded: true },
+    ...fields
+      .filter(([, field]) => field.properties)
+      .map(([key, field]) => ({
+        title: labelOf([key]),
+        paths: Object.keys(field.properties ?? {}).map(inner => [key, inner]),
+        folded: !required.includes(key),
+      })),
+  ];
+}

@@ -1,0 +1,60 @@
+/** Messages as machines word them, against the rows of the real book. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { compileBook } from '../../runner/book/compile.ts';
+import { matchTroubles, plainText } from '../../runner/book/match-troubles.ts';
+import { recordSchema } from '../../runner/publish/record-file.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+import { troublesIn } from './troubles.ts';
+
+const manifest = await compileBook(CHECKOUT);
+const { rows, alerts } = troublesIn(manifest);
+const curesFor = (message: string) =>
+  matchTroubles([...rows, ...alerts], message).map(({ todo }) => plainText(todo));
+
+const MESSAGES: [string, RegExp][] = [
+  ['BAD ceph HEALTH_WARN 1/3 mons down, quorum n2,n3; 1 osds down', /Switch the machine on/],
+  ["BAD machine-n3 doesn't answer", /Check its power/],
+  ['home/attic: BAD machine-living-room doesn’t answer', /Check its power/],
+  ['BAD backup the last attempt failed: the target is full (n2)', /Make room on the target/],
+  ['BAD pods in a crash loop: book/web-cd4557cb-9m5kw', /kubectl logs --previous/],
+  ['BAD pods not ready for 15 minutes: home/photos-0', /under Events/],
+  ['x509: certificate has expired or is not yet valid', /kfs renew/],
+  ['etcdserver: mvcc: database space\n  exceeded', /compact|defrag/i],
+  ['BAD smart disks that report good health: 1; failing: /dev/sdb', /smartctl/],
+  ['etcd already has a cluster on kitchen, so hall must not found a second one', /./],
+];
+
+for (const [message, cure] of MESSAGES)
+  test(`the first row for “${message}” has its cure`, () => assert.match(curesFor(message)[0] ?? '', cure));
+
+test('ordinary words and short quotations find no row', () => {
+  for (const words of ['add a machine', 'what is a pod', 'false', 'kubectl exec', 'port 503', 'Pending'])
+    assert.deepEqual(curesFor(words), [], words);
+});
+
+test('the messages that the drills have recorded find their rows', () => {
+  const { steps } = recordSchema.parse(
+    JSON.parse(readFileSync(join(CHECKOUT, 'content/record.json'), 'utf8')),
+  );
+  assert.match(curesFor(steps['backup-wrong-passphrase']!.output!)[0]!, /compare the passphrase/);
+  assert.match(curesFor(steps['backup-no-target']!.output!).join(), /Make room on the target/);
+});
+
+test('every test that the book installs has its meaning and its first command', () => {
+  const tests = manifest.steps.flatMap(({ text }) =>
+    [...text.matchAll(/\/etc\/kfs\/(?:status|cluster)\.d\/(\w+)\.sh <</g)].map(([, name]) => `alert-${name}`),
+  );
+  assert.deepEqual(new Set(alerts.map(({ id }) => id)), new Set([...tests, 'alert-machine']));
+});
+
+test('no two rows share an anchor, and no link stays within its page', () => {
+  assert.equal(new Set(rows.map(({ id }) => id)).size, rows.length);
+  const links = rows.flatMap(({ seen, means, todo }) => [...seen, ...means, ...todo]);
+  assert.deepEqual(
+    links.filter(({ href }) => href?.startsWith('#')),
+    [],
+  );
+});

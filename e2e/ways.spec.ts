@@ -1,0 +1,60 @@
+/** The ways through the book, and the ways out of trouble. */
+import { expect, expectAccessible, runButton, test } from './support/test.ts';
+
+test.use({ of: 'ways' });
+
+test('a route that is chosen on the cover decides what Progress and kfs run do', async ({ page, runner }) => {
+  await page.goto(runner.at('/'));
+  await page.locator('[data-route="short"]').getByRole('button', { name: 'Follow this route' }).click();
+  await expect(page).toHaveURL(`${runner.origin}/basics/files/`);
+  expect((await runner.kfs('run')).exitCode).toBe(0);
+  await page.goto(`${runner.origin}/progress/`);
+  await expect(page.locator('kfs-overview')).toContainText(
+    'No step is left to do on the route “The short way”',
+  );
+  await page.getByRole('link', { name: 'Choose another route' }).click();
+  await expect(page.locator('[data-route="short"]')).toContainText('This is your route');
+  await page.locator('[data-route="all"]').getByRole('button').click();
+  await expect(page).toHaveURL(`${runner.origin}/basics/trouble/`);
+});
+
+test('a failed step shows the row that matches its output', async ({ page, runner }) => {
+  await page.goto(runner.at('/basics/trouble/'));
+  await runButton(page, 'unproven').click();
+  await expect(page.locator('#step-unproven .troubles dd')).toHaveText([
+    'No step has made it.',
+    'Begin with Files. (Trouble)',
+  ]);
+  await expectAccessible(page);
+});
+
+test('a pasted message leads to its row, with another name and another number', async ({ page, runner }) => {
+  await page.goto(runner.at('/basics/files/'));
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog').getByRole('combobox').fill('error: attic lacks 12.5 GiB');
+  await page.keyboard.press('Enter');
+  await expect(page.locator(':target')).toContainText('Buy a larger one');
+  await expectAccessible(page);
+});
+
+test('the form of the plan takes a target for backups and a site, and forgets them again', async ({
+  page,
+  runner,
+}) => {
+  await page.goto(runner.at('/plan/'));
+  const file = page.locator('.kfs-file');
+  await page.locator('summary', { hasText: 'Backups' }).click();
+  await page.getByLabel('Target').fill('rest:https://attic.example.org/home');
+  await expect(file).toContainText('target: rest:https://attic.example.org/home');
+  await page.getByLabel('Target').fill('');
+  await expect(file).not.toContainText('backup:');
+  await page.locator('summary', { hasText: 'Applications' }).click();
+  const sites = page.getByRole('group', { name: 'Sites' });
+  await sites.getByRole('button', { name: 'Add one' }).click();
+  await sites.getByLabel('Name', { exact: true }).fill('photos');
+  await expect(file).toContainText('name: photos');
+  await expectAccessible(page);
+  await sites.getByRole('button', { name: 'Remove' }).click();
+  await expect(file).not.toContainText('photos');
+  await expect(file).not.toContainText('applications:');
+});

@@ -1,0 +1,67 @@
+/** Each test of `kfs-status` and of the alerts: what its failure means, how urgent that is, and the first command. */
+import { PAGES } from './pages.ts';
+import type { BookLink } from './model.ts';
+
+export interface AlertKind {
+  means: string;
+  /** Whether the reader may leave it until the morning. */
+  canWait: boolean;
+  command: string;
+  page: BookLink;
+}
+
+const log = (...units: string[]) => `sudo journalctl -e ${units.map(unit => `-u ${unit}`).join(' ')}`;
+const kind = (canWait: boolean) => (means: string, command: string, page: BookLink) => ({
+  means,
+  canWait,
+  command,
+  page,
+});
+const [urgent, patient] = [kind(false), kind(true)];
+
+/** By the name of the test. */
+export const ALERT_KINDS = new Map<string, AlertKind>(
+  Object.entries({
+    machine: urgent('A machine is off, frozen, or without its network.', 'kfs health', PAGES.alerts),
+    units: patient('A service has failed.', 'systemctl --failed', PAGES.status),
+    disks: urgent('A partition is nearly full.', 'df --local --human-readable', PAGES.snapshots),
+    time: patient('The clock follows no time server.', 'chronyc sources', PAGES.base),
+    names: urgent("The machine doesn't know the cluster's names.", 'cat /etc/hosts', PAGES.base),
+    firewall: urgent("The firewall isn't loaded.", 'systemctl status nftables', PAGES.firewall),
+    certificates: patient('A certificate ends soon. Act at once if it has ended.', 'kfs renew', PAGES.renew),
+    etcd: urgent("A member of etcd doesn't work, or has no majority.", log('etcd'), PAGES.etcd),
+    snapshots: patient('etcd has no recent snapshot.', log('etcd-snapshot'), PAGES.snapshots),
+    containerd: urgent("The machine can't start containers.", log('containerd'), PAGES.containers),
+    registry: urgent("The machine's registry serves no images.", log('registry'), PAGES.registry),
+    ceph: urgent('Ceph lacks a daemon or a copy, or is filling up.', 'sudo ceph health detail', PAGES.ceph),
+    control: urgent(
+      "The API server, the controllers, or the scheduler don't work.",
+      log('kube-apiserver', 'kube-controller-manager', 'kube-scheduler'),
+      PAGES.control,
+    ),
+    node: urgent("The kubelet or kube-proxy doesn't work.", log('kubelet', 'kube-proxy'), PAGES.kubelet),
+    approver: patient("Nodes can't get new certificates.", log('node-approver'), PAGES.approver),
+    images: urgent(
+      "The registry can't reach its images on Ceph.",
+      'systemctl status var-lib-registry.mount',
+      PAGES.images,
+    ),
+    volumes: urgent(
+      'A block volume is nearly full, read-only, or locked.',
+      'sudo df --type=ext4 --human-readable',
+      PAGES.volumes,
+    ),
+    claimed: patient('Your claims promise more space than Ceph has.', 'sudo ceph df', PAGES.volumes),
+    backup: patient('The last backup has failed, or is old or damaged.', log('kfs-backup'), PAGES.backups),
+    unsaved: patient("A claim isn't in the backup.", 'kfs backup claims', PAGES.backups),
+    pods: patient(
+      "A pod crashes or isn't ready, so its application may be down.",
+      'kubectl get pods --all-namespaces',
+      PAGES.alerts,
+    ),
+    quotas: patient('A shared claim is nearly full.', 'kubectl get pvc --all-namespaces', PAGES.alerts),
+    smart: urgent('A disk expects to fail.', 'sudo smartctl --scan', PAGES.smart),
+  }),
+);
+
+export const runsOnWorkstation = (command: string): boolean => /^(kubectl|kfs) /.test(command);

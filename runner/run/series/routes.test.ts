@@ -1,0 +1,61 @@
+/** The routes of the real book, in the engine's order and without machines. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { compileBook } from '../../book/compile.ts';
+import { routeFindings, routeNamed } from '../../book/routes.ts';
+import type { Plan } from '../../plan/plan.ts';
+import { standingOf } from '../../progress.ts';
+import { CHECKOUT } from '../../state.ts';
+import { testPlan } from '../testing/book.ts';
+import { Simulation } from '../testing/simulation.ts';
+
+const manifest = await compileBook(CHECKOUT);
+const routes = manifest.routes!;
+const one = testPlan(['etcd', 'control', 'storage', 'node']);
+const plan: Plan = {
+  ...one,
+  machines: one.machines.map(machine => ({ ...machine, power: 'lab' })),
+  backup: { target: 'rest:http://10.0.0.2/lab', hour: 3 },
+  alerts: { server: 'http://10.0.0.2/lab', hour: 8 },
+  applications: { door: '10.0.0.210', addresses: '10.0.0.211-10.0.0.219', sites: [] },
+};
+
+function standing({ core }: Simulation, name: string) {
+  const cells = Map.groupBy(core.cells().all(), ({ step }) => step);
+  return standingOf(manifest, id => cells.get(id) ?? [], { lab: true }, routeNamed(manifest, name));
+}
+
+for (const [index, { name }] of routes.entries())
+  test(`the route ${name} has all that its steps need, and leads on to each longer one`, async () => {
+    const cluster = new Simulation(manifest, plan);
+    for (const route of routes.slice(index)) {
+      assert.ok(standing(cluster, route.name).next, route.name);
+      await cluster.run({ what: [], route: route.name });
+      const { next, leftMs } = standing(cluster, route.name);
+      assert.deepEqual([cluster.refusals, next, leftMs], [[], null, 0], route.name);
+    }
+    assert.deepEqual(cluster.ran, [...new Set(cluster.ran)]);
+  });
+
+test('a short route has its goal, and neither drills nor lessons that it can do without', () => {
+  const [quick, home] = [routeNamed(manifest, 'see-it-work'), routeNamed(manifest, 'home-server')];
+  assert.equal(quick.steps.at(-1), 'node-by-name');
+  for (const id of ['apps-news', 'backup-first', 'alerts-timer']) assert.ok(home.steps.includes(id), id);
+  for (const id of ['etcd-power-cut', 'ceph-crush', 'backup-power-cut', 'apps-hello', 'scale-nodes'])
+    assert.ok(![...quick.steps, ...home.steps].includes(id), id);
+});
+
+test("the lab's route begins with its own time, and not with the time to read its pages", () => {
+  const { leftMs } = standing(new Simulation(manifest, plan), 'see-it-work');
+  const { allowMs } = routeNamed(manifest, 'see-it-work');
+  assert.ok(leftMs <= allowMs && leftMs > 0.9 * allowMs, String(leftMs));
+});
+
+test('lint names what a route has and the book lacks', () => {
+  const route = { name: 'r', title: '', about: '', has: ['one-machine', 'nowhere'] };
+  const findings = routeFindings({ routes: [route], place: { file: '', line: 1, column: 1 } }, manifest);
+  assert.deepEqual(
+    findings.map(({ what }) => what),
+    ["the route `r` names `nowhere`, which isn't in the book"],
+  );
+});

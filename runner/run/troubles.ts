@@ -1,0 +1,12 @@
+/** The rows of What can go wrong for a run that has failed, on the page and in the terminal. */
+import { stripVTControlCharacters } from 'node:util';
+import type { Manifest, Trouble } from '../book/manifest.ts';
+import { matchTroubles } from '../book/match-troubles.ts';
+import { findStep } from '../book/order.ts';
+
+/** `texts` are the step's output, its check's output, and the reason of its end. */
+export function troublesOfRun(manifest: Manifest, step: string, texts: string[]): Trouble[] {
+  const chapter = manifest.chapters.find(({ slug }) => slug === findStep(manifest, step)?.chapter);
+  const pages = chapter?.pages.map(({ slug }) => slug);
+  return matchTroubles(manifest.troubles ?? [], stripVTControlCharacters(texts.join('\n')), pages);
+}

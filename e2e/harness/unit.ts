@@ -12,6 +12,7 @@ import { inTemporaryFolder } from './temporary.ts';
 const LIMIT_MS = { plain: 600_000, full: 3_600_000 };
 
 const RESULTS = join(import.meta.dirname, 'results.ts');
+const SLOWEST = join(import.meta.dirname, 'slowest.ts');
 
 /** Files of the checkout that match a pattern, without those that match one which begins with `!`; sorted. */
 export function testFiles(patterns: string[]): string[] {
@@ -33,6 +34,7 @@ export const unitSuite = (suite: Omit<Suite, 'run' | 'matches'>, files: string[]
       `--test-concurrency=${quick ? Math.min(availableParallelism() + 1, 8) : 2}`,
       `--test-timeout=${full ? LIMIT_MS.full : LIMIT_MS.plain}`,
       ...['--test-reporter=spec', '--test-reporter-destination=stdout'],
+      ...[`--test-reporter=${SLOWEST}`, '--test-reporter-destination=stdout'],
       ...[`--test-reporter=${RESULTS}`, `--test-reporter-destination=${report}`],
       ...files.filter(file => file.includes(filter)),
     ];

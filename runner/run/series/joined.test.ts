@@ -13,6 +13,7 @@ import { CHECK, testBook, testPlan } from '../testing/book.ts';
 import { everythingDone } from '../testing/finished.ts';
 import { Story } from '../testing/story.ts';
 
+const manifest = await compileBook(CHECKOUT);
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
 const PATHS = statePaths('/nowhere');
 
@@ -34,8 +35,7 @@ const MUST_KNOW = [
   'shutdown-unit n1',
 ];
 
-test('two more machines in the plan make nothing of the book stale but what must know of them', async () => {
-  const manifest = await compileBook(CHECKOUT);
+test('two more machines in the plan make nothing of the book stale but what must know of them', () => {
   const [one, three] = [testPlan(ALL), testPlan(ALL, ALL, ALL)];
   const before = new Book(manifest, one);
   const history = new History(everythingDone(before, one));
@@ -86,8 +86,8 @@ test('a step of the cluster that was done once does not wait for a machine that 
   assert.deepEqual(unproven(), []);
 });
 
-test('on a machine that has joined, the shared file system does not wait for the disks, which join Ceph later', async () => {
-  const book = new Book(await compileBook(CHECKOUT), testPlan(ALL, ALL, ALL));
+test('on a machine that has joined, the shared file system does not wait for the disks, which join Ceph later', () => {
+  const book = new Book(manifest, testPlan(ALL, ALL, ALL));
   const below = new Set<string>();
   const collect = (id: string, subject: string): void => {
     for (const { step, ways } of needsOf(book, book.step(id)!, subject))

@@ -102,16 +102,27 @@ function assertSurvives(cluster: Simulation): void {
     assert.ok(cells.includes(cell), cell);
 }
 
+/** Several changes have the same run to compare with. */
+const references = new Map<string, Simulation>();
+async function ranOnce(key: string, cluster: Simulation, what: string[]): Promise<Simulation> {
+  if (!references.has(key)) {
+    await cluster.run({ what });
+    references.set(key, cluster);
+  }
+  return references.get(key)!;
+}
+
 for (const { name, from, to, joining, off } of CHANGES)
   for (const { chapter, done, cluster } of ENDS.get(from)!)
     test(`after ${chapter}, ${name}`, async () => {
       const joined = cluster.under(to);
       if (from === to) joined.blank(joining[0]!);
-      const byRun = joined.under(to);
+      const before = joined.under(to);
       assert.equal(await joined.join(joining, off), undefined);
       if (off) assert.equal(await joined.join([]), undefined);
       const survives = [three, four].includes(to) && done.includes('one-machine/storage');
-      await byRun.run({ what: survives ? [...done, ...RESERVES] : done });
+      const key = JSON.stringify([chapter, from, to, joining]);
+      const byRun = await ranOnce(key, before, survives ? [...done, ...RESERVES] : done);
       if (survives) assertSurvives(joined);
       assert.deepEqual([...joined.refusals, ...byRun.refusals], []);
       assert.deepEqual(proven(joined), proven(byRun));

@@ -14,6 +14,7 @@ import { CHECK, testBook, testPlan } from '../testing/book.ts';
 import { everythingDone } from '../testing/finished.ts';
 import { joining } from './joining.ts';
 
+const manifest = await compileBook(CHECKOUT);
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
 const WORKER: Role[] = ['storage', 'node'];
 
@@ -54,8 +55,7 @@ function failedRun(step: string): JournalEvent[] {
 
 const told = (cells: CellRef[]) => cells.map(({ step, subject }) => `${step} ${subject}`);
 
-test('a worker gets what the other machines have, and no finished machine is touched but by what lists them all', async () => {
-  const manifest = await compileBook(CHECKOUT);
+test('a worker gets what the other machines have, and no finished machine is touched but by what lists them all', () => {
   const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, WORKER)];
   const cells = told(joining(cluster(manifest, three, four), ['n4']).cells);
   for (const step of ['trust-machines', 'os-config', 'os-install', 'ceph-osd', 'node-kubelet'])
@@ -68,8 +68,7 @@ test('a worker gets what the other machines have, and no finished machine is tou
   assert.ok(others.length < 12, others.join(', '));
 });
 
-test('a stick that could not be made holds up no machine that installed itself, and nobody is asked to install another', async () => {
-  const manifest = await compileBook(CHECKOUT);
+test('a stick that could not be made holds up no machine that installed itself, and nobody is asked to install another', () => {
   const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, WORKER)];
   const at = cluster(manifest, three, four, [], failedRun('os-stick'));
   assert.equal(at.cells().cell({ step: 'os-stick', subject: 'workstation' })?.status, 'failed');
@@ -82,8 +81,7 @@ test('a stick that could not be made holds up no machine that installed itself, 
   assert.deepEqual(told(at.cells().unproven(contact, 'n4')), ['os-config n4', 'os-install n4']);
 });
 
-test('beside a new machine, one that comes back with a blank disk gets everything again', async () => {
-  const manifest = await compileBook(CHECKOUT);
+test('beside a new machine, one that comes back with a blank disk gets everything again', () => {
   const [four, five] = [testPlan(ALL, ALL, ALL, WORKER), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
   const blank = { type: 'machine.seen', at: 0, machine: 'n4', identity: 'blank', bootId: '' } as const;
   const at = cluster(manifest, four, five, [], [blank], { n4: 'former' });
@@ -92,8 +90,7 @@ test('beside a new machine, one that comes back with a blank disk gets everythin
     assert.ok(cells.includes(cell), cell);
 });
 
-test('a machine that comes back gets a valid token, although the plan is the same', async () => {
-  const manifest = await compileBook(CHECKOUT);
+test('a machine that comes back gets a valid token, although the plan is the same', () => {
   const four = testPlan(ALL, ALL, ALL, WORKER);
   const blank = { type: 'machine.seen', at: 0, machine: 'n4', identity: 'blank', bootId: '' } as const;
   // Also in a cluster from an edition that didn't have the step.
@@ -104,10 +101,10 @@ test('a machine that comes back gets a valid token, although the plan is the sam
   }
 });
 
-test('a blank first machine joins the others, without the experiments, and waits for nothing that is left out', async () => {
+test('a blank first machine joins the others, without the experiments, and waits for nothing that is left out', () => {
   const three = testPlan(ALL, ALL, ALL);
   const blank = { type: 'machine.seen', at: 0, machine: 'n1', identity: 'blank', bootId: '' } as const;
-  const at = cluster(await compileBook(CHECKOUT), three, three, [], [blank], { n1: 'former' });
+  const at = cluster(manifest, three, three, [], [blank], { n1: 'former' });
   const refs = joining(at, ['n1']).cells;
   const cells = told(refs);
   for (const step of ['etcd-first-again', 'ceph-first-again', 'storage-block-image'])
@@ -120,8 +117,7 @@ test('a blank first machine joins the others, without the experiments, and waits
   );
 });
 
-test('a new machine with the name of one that was taken out is as new to the others', async () => {
-  const manifest = await compileBook(CHECKOUT);
+test('a new machine with the name of one that was taken out is as new to the others', () => {
   const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, WORKER)];
   const former = { n4: 'former' };
   const at = cluster(manifest, three, four, [], [], former);
@@ -138,8 +134,7 @@ test('a new machine with the name of one that was taken out is as new to the oth
     assert.ok(cells.includes(cell), cell);
 });
 
-test('machines that join the first one get what new machines and the reserves need, and nothing else', async () => {
-  const manifest = await compileBook(CHECKOUT);
+test('machines that join the first one get what new machines and the reserves need, and nothing else', () => {
   const at = cluster(manifest, testPlan(ALL), testPlan(ALL, ALL, ALL));
   const cells = told(joining(at, ['n2', 'n3']).cells);
   for (const step of ['etcd-join', 'ceph-admin-key', 'ceph-monitor-join'])
@@ -166,8 +161,7 @@ const BOOK = testBook({
   },
 });
 
-test('a machine that comes back to a cluster of two gets what there was no need for with one', async () => {
-  const manifest = await compileBook(CHECKOUT);
+test('a machine that comes back to a cluster of two gets what there was no need for with one', () => {
   const two = testPlan(ALL, WORKER);
   const end = manifest.chapters.findIndex(({ slug }) => slug === 'one-machine/proof');
   const ahead = manifest.chapters.slice(end + 1).flatMap(({ steps }) => steps);
@@ -185,15 +179,13 @@ test('what failed while a machine joined is tried again, on other machines too',
   assert.ok(told(joining(at, ['n2']).cells).includes('list workstation'));
 });
 
-test('what knows the first of two new machines, because something has interrupted them, learns of the second', async () => {
-  const manifest = await compileBook(CHECKOUT);
+test('what knows the first of two new machines, because something has interrupted them, learns of the second', () => {
   const [four, five] = [testPlan(ALL, ALL, ALL, WORKER), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
   const cells = told(joining(cluster(manifest, four, five), ['n4', 'n5']).cells);
   assert.ok(cells.includes('node-approver n1'), cells.join(', '));
 });
 
-test('a machine that joins alone gets its config, although another one is still missing', async () => {
-  const manifest = await compileBook(CHECKOUT);
+test('a machine that joins alone gets its config, although another one is still missing', () => {
   const at = cluster(manifest, testPlan(ALL), testPlan(ALL, ALL, ALL));
   const cells = told(joining(at, ['n2']).cells);
   for (const cell of ['trust-services workstation', 'trust-ssh workstation', 'etcd-alone n1', 'os-config n2'])
@@ -201,8 +193,7 @@ test('a machine that joins alone gets its config, although another one is still 
   assert.ok(!cells.some(cell => cell.endsWith(' n3')));
 });
 
-test('a machine gets its config, although one that has its own already is still missing', async () => {
-  const manifest = await compileBook(CHECKOUT);
+test('a machine gets its config, although one that has its own already is still missing', () => {
   const [four, five] = [testPlan(ALL, ALL, ALL, WORKER), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
   const book = new Book(manifest, four);
   const onFourth = book
@@ -212,8 +203,7 @@ test('a machine gets its config, although one that has its own already is still 
   assert.ok(cells.includes('trust-ssh workstation') && cells.includes('os-config n5'), cells.join(', '));
 });
 
-test('a gate that waits for all machines holds up none while another is still missing', async () => {
-  const manifest = await compileBook(CHECKOUT);
+test('a gate that waits for all machines holds up none while another is still missing', () => {
   const [three, five] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
   const at = cluster(manifest, three, five);
   const isAsked = (...names: string[]) => told(joining(at, names).cells).includes('scale-nodes workstation');
@@ -221,9 +211,9 @@ test('a gate that waits for all machines holds up none while another is still mi
 });
 
 for (const off of ['n1', 'n2', 'n4'])
-  test(`a worker joins while ${off} is off: no step runs there, logs in there, or waits for one that does`, async () => {
+  test(`a worker joins while ${off} is off: no step runs there, logs in there, or waits for one that does`, () => {
     const [four, five] = [testPlan(ALL, ALL, ALL, WORKER), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
-    const at = cluster(await compileBook(CHECKOUT), four, five);
+    const at = cluster(manifest, four, five);
     const left = (absent: string[]) => joining(at, ['n5'], absent).cells;
     const done = everythingDone(at.book, five);
     for (const ref of left([off])) {
@@ -262,8 +252,7 @@ test('when a machine leaves, only what lists the machines is done again', () => 
   assert.deepEqual(told(joining(cluster(BOOK, both, one), []).cells), ['list workstation']);
 });
 
-test('a machine that joins a cluster after its drills is not made to fail', async () => {
-  const manifest = await compileBook(CHECKOUT);
+test('a machine that joins a cluster after its drills is not made to fail', () => {
   const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, ['control', 'node'])];
   const events = new Set(manifest.steps.flatMap(({ id, kind }) => (kind === 'event' ? [id] : [])));
   const cells = joining(cluster(manifest, three, four), ['n4']).cells;

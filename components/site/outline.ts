@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import type { CompiledBook } from '../../runner/book/compile.ts';
-import { type OutlinePage, titleOfBook } from '../../runner/book/outline.ts';
 import { stepById } from '../../runner/book/order.ts';
+import { type OutlinePage, titleOfBook } from '../../runner/book/outline.ts';
 import { isExtra } from '../../runner/book/routes.ts';
 
 export interface ShownPage {

@@ -5,8 +5,8 @@
 import type { Cell, RunEvent } from '../events.ts';
 import type { ServerMessage } from '../protocol/messages.ts';
 import { keyOf } from '../run/cells/subjects.ts';
-import type { Runner } from '../run/runner.ts';
 import { chosenRoute } from '../run/chosen-route.ts';
+import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';
 import { bookInfo, planInfo } from './book-info.ts';
 import { LabDesk } from './lab-desk.ts';

@@ -2,12 +2,12 @@
 
 import type { Step } from '../book/manifest.ts';
 import { namesIn } from '../book/named.ts';
+import { isGood } from '../events.ts';
 import type { Ask, AskType, Replies } from '../protocol/messages.ts';
 import { subjectsOfStep } from '../run/cells/subjects.ts';
+import { chooseRoute } from '../run/chosen-route.ts';
 import { environmentOf } from '../run/environment.ts';
 import type { Selection } from '../run/runner.ts';
-import { isGood } from '../events.ts';
-import { chooseRoute } from '../run/chosen-route.ts';
 import { troublesOfRun } from '../run/troubles.ts';
 import type { StatePaths } from '../state.ts';
 import type { Certificates } from './certificates.ts';

@@ -59,7 +59,7 @@ export async function timed(work: () => Promise<unknown>): Promise<number> {
  * Several works in turn, so that all meet the same load; the first `warm` rounds do not count. Ends after `rounds`
  * more, or after `seconds`, but with one that counts.
  */
-export async function inTurn<Name extends string>(
+export async function alternately<Name extends string>(
   works: Record<Name, () => Promise<number>>,
   { rounds, seconds, warm = 1 }: { rounds: number; seconds: number; warm?: number },
 ): Promise<Record<Name, number[]>> {

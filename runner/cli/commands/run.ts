@@ -3,11 +3,11 @@
 import { type Command, Option } from 'commander';
 import type { Route } from '../../book/manifest.ts';
 import { routeNamed } from '../../book/routes.ts';
-import { chooseRoute, chosenRoute } from '../../run/chosen-route.ts';
 import { forgetCaughtUp } from '../../cluster/join/absent.ts';
 import { assertKnown, openOrAttach } from '../../cluster/open.ts';
 import { impactText, upgradeAdvice } from '../../cluster/upgrade/impact.ts';
 import { ChapterCheckpoints } from '../../lab/checkpoints/chapters.ts';
+import { chooseRoute, chosenRoute } from '../../run/chosen-route.ts';
 import type { Runner, Selection, SeriesOptions } from '../../run/runner.ts';
 import { type Globals, globals } from '../context.ts';
 import { EXIT } from '../exit.ts';

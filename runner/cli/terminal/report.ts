@@ -2,11 +2,11 @@
 import { stripVTControlCharacters } from 'node:util';
 import { duration } from '../../../base/duration.ts';
 import type { Manifest } from '../../book/manifest.ts';
+import { plainText } from '../../book/match-troubles.ts';
 import { isGood, type Outcome, type RunEvent, type RunFinished, type RunStarted } from '../../events.ts';
 import { type ChapterTime, chapterTimes } from '../../publish/chapter-times.ts';
 import { lastLine } from '../../run/attempt/words.ts';
 import type { RunResult } from '../../run/runner.ts';
-import { plainText } from '../../book/match-troubles.ts';
 import { troublesOfRun } from '../../run/troubles.ts';
 import { paint } from '../context.ts';
 import { withColours } from './printed.ts';

@@ -1,6 +1,7 @@
 /** Each test of `kfs-status` and of the alerts: what its failure means, how urgent that is, and the first command. */
-import { PAGES } from './pages.ts';
+
 import type { BookLink } from './model.ts';
+import { PAGES } from './pages.ts';
 
 export interface AlertKind {
   means: string;

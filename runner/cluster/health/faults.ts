@@ -1,8 +1,8 @@
 /** What makes a cluster unwell: a machine that doesn't answer, or a test of `kfs-status` that fails. */
 import { KfsError } from '../../../base/errors.ts';
 import { cureOfTest } from './cures.ts';
-import { PAGES } from './pages.ts';
 import type { Finding, MachineHealth } from './model.ts';
+import { PAGES } from './pages.ts';
 import { hasCurrentStatus, isUnplugged, type Seen } from './seen.ts';
 import { ITSELF, OF_CLUSTER } from './status.ts';
 import { plain } from './words.ts';

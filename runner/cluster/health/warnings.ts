@@ -1,7 +1,7 @@
 /** What the details show and no fault explains. A warning doesn't change the verdict. */
 import { cureOfTest, RENEW } from './cures.ts';
-import { PAGES } from './pages.ts';
 import type { Finding, MachineHealth, Part } from './model.ts';
+import { PAGES } from './pages.ts';
 import { withoutKeepalived } from './reserve.ts';
 import type { Seen } from './seen.ts';
 import { VOLUMES_STEP } from './summaries.ts';

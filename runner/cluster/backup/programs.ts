@@ -1,7 +1,8 @@
 /** Runs the programs for backups that the book's steps have installed on the workstation. */
+import { addAbortListener } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { execa } from 'execa';
+import { execa, type Options } from 'execa';
 import { KfsError } from '../../../base/errors.ts';
 import { environmentFor } from '../../plan/environment.ts';
 import { loadPlan } from '../../plan/load.ts';
@@ -28,6 +29,9 @@ const NO_CONNECTION = 255;
 /** restic would try an unreachable target for a quarter of an hour. */
 export const QUESTION_LIMIT_S = 120;
 const TIMED_OUT = 124;
+
+/** After an interruption, a script has this time to tidy up and to say so. */
+const TIDY_MS = 3000;
 
 /** Says what the command waits for, if an answer is slow. */
 export const tellIfSlow = (tell: (line: string) => void): Disposable =>
@@ -62,7 +66,7 @@ export class BackupPrograms {
 
   async has(program: string): Promise<boolean> {
     const words = ['test', '-x', `/usr/local/sbin/${program}`];
-    return (await execa(this.locate(['backup-machine']), words, this.#options())).exitCode !== 1;
+    return (await this.#start(['backup-machine', ...words], {})).exitCode !== 1;
   }
 
   /** Tells what the command prints. With `into`, its standard output goes to that file instead. */
@@ -72,8 +76,7 @@ export class BackupPrograms {
       tell(String(line));
       yield line;
     };
-    const ended = await execa(this.locate(command), command.slice(1), {
-      ...this.#options(),
+    const ended = await this.#start(command, {
       stdout: into ? { file: into } : told,
       stderr: told,
       buffer: false,
@@ -85,26 +88,29 @@ export class BackupPrograms {
   async ask(...words: string[]): Promise<string> {
     using _slow = tellIfSlow(this.#output.tell);
     const command: Command = ['backup-machine', 'timeout', String(QUESTION_LIMIT_S), 'kfs-restic'];
-    const ended = await execa(
-      this.locate(command),
-      [...command.slice(1), '--no-lock', ...words],
-      this.#options(),
-    );
-    const why = ended.exitCode === TIMED_OUT ? "the target doesn't answer" : ended.stderr.trim();
+    const ended = await this.#start([...command, '--no-lock', ...words], {});
+    const why = ended.exitCode === TIMED_OUT ? "the target doesn't answer" : String(ended.stderr).trim();
     const next = 'see the state of the backups: kfs health';
     this.#assertSuccess(ended, new KfsError('step-failed', `can't read the backups: ${why}`, { next }));
-    return ended.stdout;
+    return String(ended.stdout);
   }
 
-  #options() {
+  async #start(command: Command, options: Options) {
     const { signal } = this.#output;
-    return {
+    const child = execa(this.locate(command), command.slice(1), {
+      ...options,
       env: this.#env,
       stdin: 'ignore',
       reject: false,
       killDescendants: true,
       ...(signal && { cancelSignal: signal }),
-    } as const;
+    });
+    // ssh's shared connection is no descendant, and holds these pipes until the command on the machine has ended.
+    const closePipes = () => {
+      for (const stream of [child.stdout, child.stderr]) stream?.destroy();
+    };
+    using _listener = signal && addAbortListener(signal, () => setTimeout(closePipes, TIDY_MS).unref());
+    return await child;
   }
 
   #assertSuccess(ended: { failed: boolean; exitCode?: number | undefined }, failure: Failure): void {

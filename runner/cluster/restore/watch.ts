@@ -18,10 +18,15 @@ export async function awaitWorkloads(
   output: Output,
 ): Promise<Outcome[]> {
   let [fewest, deadline] = [Number.POSITIVE_INFINITY, performance.now() + PATIENCE_MS];
-  for (; ; await sleep(PAUSE_MS)) {
+  const { signal } = output;
+  for (; ; await sleep(PAUSE_MS, undefined, signal && { signal }).catch(() => {})) {
     const words = ['get', KINDS, '--all-namespaces', '--output=json', '--request-timeout=1m'];
-    const { failed, stdout, stderr } = await execa(join(paths.bin, 'kubectl'), words, { reject: false });
-    if (output.signal?.aborted)
+    const { failed, stdout, stderr } = await execa(join(paths.bin, 'kubectl'), words, {
+      reject: false,
+      killDescendants: true,
+      ...(signal && { cancelSignal: signal }),
+    });
+    if (signal?.aborted)
       throw new KfsError('interrupted', 'you stopped the command', { next: 'for the report, run it again' });
     const outcomes = failed ? undefined : outcomesOf(stdout, restored);
     const awaited = outcomes?.filter(one => isWorkload(one) && !one.back && !one.unsaved);

@@ -63,7 +63,7 @@ routes:
     has: [one-machine]
     to: node-by-name
     lab: true
-    allow: 15m
+    allow: 20m
   - name: home-server
     title: A home server
     about: One machine with a real application, nightly backups, and alerts.

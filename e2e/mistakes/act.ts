@@ -1,10 +1,10 @@
 /** Things that are done to the lab of a test: by the test itself, or as the book prints them. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import type { BookLab } from '../book/book-lab.ts';
 import type { Deed } from './deeds.ts';
+import { bookIn } from './table.ts';
 
 const run = promisify(execFile);
 const MOST_BYTES = 64 * 2 ** 20;
@@ -64,7 +64,7 @@ async function runSection(lab: BookLab, chapter: string, title: string): Promise
 }
 
 export async function stepsBelow(chapter: string, title: string): Promise<string[]> {
-  const { steps } = await compileBook(CHECKOUT);
+  const { steps } = (await bookIn(CHECKOUT)).manifest;
   return steps
     .filter(step => step.chapter === chapter && step.heading.text === title && step.kind === 'step')
     .map(({ id }) => id);

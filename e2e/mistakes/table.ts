@@ -1,10 +1,16 @@
 /** The tables "What can go wrong" of a chapter's pages, as a reader uses them: by what is seen. */
-import { readBook } from '../../runner/book/compile.ts';
+import { type CompiledBook, readBook } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
+
+const books = new Map<string, Promise<CompiledBook>>();
+
+/** Every mistake looks at the book, so it's read only once. */
+export const bookIn = (folder: string): Promise<CompiledBook> =>
+  books.get(folder) ?? books.set(folder, readBook(folder)).get(folder)!;
 
 /** What the row says to do whose first column has these words as code, if it says something. */
 export async function todoOf(chapter: string, words: string, book = CHECKOUT): Promise<string | undefined> {
-  const { manifest, chapters: compiled } = await readBook(book);
+  const { manifest, chapters: compiled } = await bookIn(book);
   const pages = manifest.chapters.find(({ slug }) => slug === chapter)?.pages.map(({ slug }) => slug) ?? [];
   const tables = compiled
     .filter(({ page }) => pages.includes(page.slug))

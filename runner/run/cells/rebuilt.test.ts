@@ -47,7 +47,8 @@ const AGAIN: Record<string, string[]> = {
 
 let book: Manifest;
 before(async () => {
-  book = await compileBook(CHECKOUT);
+  // Here every step has run, and those of the hooks would make the examples skipped.
+  book = { ...(await compileBook(CHECKOUT)), hooks: {} };
 });
 
 /** A cluster on which all was done with the first build of everything. */

@@ -59,7 +59,7 @@ procedures:
 routes:
   - name: see-it-work
     title: See it work
-    about: The lab builds a cluster on this computer, until a pod answers. The first time, it also builds the software.
+    about: The lab builds a cluster on this computer, until a pod answers. The first time, add an hour or more to build the software.
     has: [one-machine]
     to: node-by-name
     lab: true

@@ -4,7 +4,7 @@ import type { Network } from './network.ts';
 export const backupPlaces: Network = {
   title: 'The cluster, the target, and the paper',
   caption:
-    'The first passphrase opens the repository, and the second opens the sealed keys inside it. The machines know only the first. The target knows neither, so it may belong to somebody else.',
+    'One passphrase opens the repository, and the other opens the sealed keys inside it. The machines know only that of the backups. The target knows neither, so it may belong to somebody else.',
   name: 'every night, encrypted',
   above: [
     {

@@ -2,9 +2,10 @@
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { execa } from 'execa';
 import pty from 'node-pty';
 import { bookFolder, fence } from '../book/testing/books.ts';
 import { eventually } from '../machine/testing/sshd.ts';
@@ -23,6 +24,7 @@ const CHAPTER = [
   fence('check="long"', 'test -e went-on'),
   fence('event="stick" on="workstation" hands="1m"', '# Plug in the stick.'),
   fence('check="stick"', 'true'),
+  fence('show="talks" on="workstation"', 'for _ in $(seq 450); do echo "at work"; sleep 0.2; done'),
   fence('show="other" on="workstation"', 'echo hello'),
 ].join('\n');
 
@@ -113,17 +115,35 @@ test('a step is stopped from another terminal while `kfs run` follows it', { tim
   assert.equal(await exited, 1, seen.text);
 });
 
-test('`kfs run | head` does not end as if all were well', { timeout: 120_000 }, async t => {
-  const { argv, kfs } = openBook(t);
-  const child = spawn(KFS, argv('run', '--verbose', 'other', 'long'), { stdio: ['ignore', 'pipe', 'pipe'] });
+/** Closes the pipe while the step still writes to it, however late that is. */
+async function leaveByPipe(argv: string[]) {
+  const child = spawn(KFS, argv, { stdio: ['ignore', 'pipe', 'pipe'] });
   let told = '';
   child.stderr.on('data', (bytes: Buffer) => {
     told += bytes.toString();
   });
-  await once(child.stdout, 'data');
-  child.stdout.destroy();
-  const [code] = await once(child, 'exit');
-  assert.equal(code, 130, told);
-  assert.match(told, /long is still running/);
-  assert.equal(kfs('stop').status, 0);
+  child.stdout.on('data', (bytes: Buffer) => bytes.includes('at work') && child.stdout.destroy());
+  const [code] = await once(child, 'close');
+  return { code, told };
+}
+
+test('`kfs run | head` does not end as if all were well', { timeout: 120_000 }, async t => {
+  const { argv, kfs } = openBook(t);
+  const { code, told } = await leaveByPipe(argv('run', '--verbose', 'talks'));
+  assert.equal(code, 130, `kfs run ended with ${code}: ${told}`);
+  assert.match(told, /talks is still running/);
+  const { status, said } = kfs('stop');
+  assert.equal(status, 0, `kfs stop ended with ${status}: ${said}`);
+});
+
+test('`kfs stop` asks again if the supervisor has missed its request', { timeout: 120_000 }, async t => {
+  const { argv, work } = openBook(t);
+  await leaveByPipe(argv('run', '--verbose', 'talks'));
+  const [job = ''] = globSync(join(work, '../jobs/jobs/*'));
+  const supervisor = Number(readFileSync(join(job, 'pid'), 'utf8'));
+  process.kill(supervisor, 'SIGSTOP');
+  const stopping = execa(KFS, argv('stop'), { reject: false });
+  await execa('head', ['--lines=1', join(job, 'ctl')]);
+  process.kill(supervisor, 'SIGCONT');
+  assert.match((await stopping).stdout, /stopped: you stopped the step/);
 });

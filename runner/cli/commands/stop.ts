@@ -33,6 +33,8 @@ Exit codes:
 
 /** The longest that an end may take to be recorded, milliseconds: SIGTERM, SIGKILL, and a busy host. */
 const PATIENCE_MS = 30_000;
+/** A busy supervisor can miss the request. By this time, one that has heard it has killed the step. */
+const REPEAT_MS = 7000;
 /** Whoever only ends things needs no book, but for the names that aren't running. */
 const NO_BOOK: Manifest = {
   format: 1,
@@ -119,14 +121,18 @@ async function ownRunner(context: Globals): Promise<Runner | undefined> {
 async function end(run: LeftRun, force: boolean, context: Globals, runner?: Runner): Promise<Stopped> {
   const { onHost, page: _page, chapter: _chapter, ...told } = run;
   try {
-    if (onHost) await signal(run, force, context);
-    else if (!runner)
+    if (!onHost && !runner)
       throw new Error('another kfs process is running its check or waiting for you, so stop the step there');
     const deadline = Date.now() + PATIENCE_MS;
-    while (Date.now() < deadline) {
+    for (let askAt = 0; Date.now() < deadline; ) {
       const ended = endOf(context.paths, run.run);
       if (ended) return { ...told, outcome: ended.outcome, reason: ended.reason };
-      if (!onHost) await runner?.stop(run.run, force).catch(() => {}); // not joined yet, or over
+      if (!onHost)
+        await runner?.stop(run.run, force).catch(() => {}); // not joined yet, or over
+      else if (Date.now() >= askAt) {
+        await signal(run, force, context);
+        askAt = Date.now() + REPEAT_MS;
+      }
       await sleep(200);
     }
     throw new Error(`the step didn't end within ${PATIENCE_MS / 1000} s`);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Progress } from './builder/cache.ts';
-import { goBuildArgv } from './go-build.ts';
+import { collectorSettings, goBuildArgv } from './go-build.ts';
 import { compileMeter } from './go-meter.ts';
 
 test('the command of a program has its stamps in the order of the file, and one target', () => {
@@ -40,4 +40,9 @@ test('the meter counts what is stale and compiled, never goes back, and ends at 
     told.map(({ done }) => done),
     [0, 1, 2, 3, total],
   );
+});
+
+test('the compiler puts off its garbage only where memory is plentiful', () => {
+  assert.equal(collectorSettings(16 * 2 ** 30, 2).GOGC, 'off');
+  assert.deepEqual(collectorSettings(16 * 2 ** 30, 8), {});
 });

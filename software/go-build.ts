@@ -1,5 +1,6 @@
 /** Builds the programs of a Go component in the builder, the same bytes everywhere. */
 import { mkdir, rm } from 'node:fs/promises';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { RunOptions } from './builder/builder.ts';
 import { cacheFolder } from './builder/cache.ts';
@@ -25,7 +26,10 @@ export async function buildGo(work: Work, recipe: GoRecipe): Promise<void> {
   const inside: RunOptions = {
     binds: [{ from: component.folder, to: '/src' }, { from: draft, to: '/out' }, goCache, modules],
     cwd: '/src',
-    env: environment(recipe, goCache, modules),
+    env: {
+      ...environment(recipe, goCache, modules),
+      ...collectorSettings(process.availableMemory(), availableParallelism()),
+    },
   };
   const meter = compileMeter(component.name, work.report);
   await prepare(work, recipe, inside, meter);
@@ -63,6 +67,15 @@ async function prepare(work: Work, recipe: GoRecipe, inside: RunOptions, meter: 
   const argv = ['go', 'list', ...FLAGS, '-deps', ...tests, '-f', template, ...paths];
   await builder.run(argv, { ...inside, signal, onLine, what: `fetching the modules of ${component.name}` });
   meter.begin(paths.length);
+}
+
+/**
+ * The compiler spends about a third of its time on garbage. Go runs one compiler for each processor, so they put that
+ * work off only if all of them together then take at most half of the free memory. The programs' bytes stay the same.
+ */
+export function collectorSettings(freeBytes: number, processors: number): Record<string, string> {
+  const limit = 3 * 2 ** 30;
+  return processors * limit <= freeBytes / 2 ? { GOGC: 'off', GOMEMLIMIT: String(limit) } : {};
 }
 
 //#region command

@@ -86,6 +86,10 @@ retired:
   scale-mds-watch: scale-defaults-machines
   scale-mds-journal: scale-defaults-cluster
   scale-block-silence: scale-defaults-cluster
+# A step's former digest, with the one that does the same for every plan that the former accepted. Nothing becomes stale.
+equivalent:
+  # ceph-osd, which can also take a partition of the system disk
+  9dca0357144a3a69609be46e3bc72fa3503795075435e7ffd83dd7fc8bb8986d: ced18facd5d03fb59ce36fd9009deafcc4b9284f0a6f2efdf921d407839de098
 parts:
   - slug: before
     title: Before you start
@@ -110,6 +114,9 @@ parts:
         title: Prerequisites
         ends: Your workstation is ready, your plan is valid, and the software is there.
         pages:
+          - slug: hardware
+            title: "The machine's report"
+            ends: You know your machine's cards, disks, and problems.
           - slug: plan
             title: The plan
             ends: The plan is valid.

@@ -194,6 +194,23 @@ test('of a machine that joins, the form asks only for its MAC address', async ({
   expect(readFileSync(join(runner.state, 'cluster.yaml'), 'utf8')).toContain('52:54:00:00:00:77');
 });
 
+test('a report fills in a machine, but a used disk only with its serial number', async ({ page, runner }) => {
+  await page.goto(runner.at('/plan/'));
+  const card = page.locator('.kfs-machine-card').last();
+  await card.getByText('Fill in from').click();
+  await card
+    .getByLabel('Report')
+    .setInputFiles(join(import.meta.dirname, '../runner/plan/testing/office-pc.json'));
+  await card.getByRole('button', { name: 'Fill in' }).click();
+  await expect(card.getByRole('alert')).toContainText("isn't empty: OFFICE0-n1");
+  await card.getByLabel('Serial numbers').fill('OFFICE0-n1');
+  await page.keyboard.press('Enter');
+  await expect(card.getByLabel('Data disks')).toHaveValue('system');
+  await page.getByRole('button', { name: 'Save' }).click();
+  const saved = () => readFileSync(join(runner.state, 'cluster.yaml'), 'utf8');
+  await expect.poll(saved).toMatch(/by-serial\/OFFICE0-n1.*contents: erase/s);
+});
+
 test('machines that the plan doesn’t have may join for an hour, until somebody ends it', async ({
   page,
   runner,

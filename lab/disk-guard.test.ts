@@ -13,7 +13,7 @@ import { installFrom, loginOf, refusalOf, start, stickFor } from './testing/real
 import { closedLab, noLab, planOf } from './testing/support.ts';
 
 /** Large enough for all partitions; the files are sparse. */
-const SETTINGS = { memory: 1024, disk: 30, data: 1 };
+const SETTINGS = { memory: 1024, disk: 40, data: 1 };
 
 /** What a disk from somewhere else may look like. */
 const SOMEBODYS = `sfdisk --quiet disk0.img <<<'label: gpt
@@ -51,21 +51,31 @@ describe('the installer', { skip: noLab, timeout: 3_600_000 }, () => {
   });
 
   test('erases it when the plan says so', async () => {
-    const said = await installFrom(lab, 'n1', await stickFor(plan.machines[0]!, folder, { erase: true }));
+    const said = await installFrom(
+      lab,
+      'n1',
+      await stickFor(plan.machines[0]!, folder, { erase: true, osd: true }),
+    );
     assert.match(said, /erasing \/dev\/ubda, because the plan says so/);
     await start(lab, 'n1');
     const login = await loginOf(lab, 'n1', folder);
     assert.equal(await login('systemctl is-system-running --wait'), 'running');
     await login('sudo install -o 901 /dev/stdin /var/lib/etcd/member <<<revision-7');
+    await login('sudo pvcreate /dev/disk/by-partlabel/osd');
     await lab.power('n1', 'off');
   });
 
-  test('writes the system of a machine anew and keeps what etcd has; an older one on another disk is left alone', async () => {
+  test("stops before Ceph's partition if the plan no longer has it", async () => {
+    const said = await refusalOf(lab, 'n1', await stickFor(plan.machines[0]!, folder));
+    assert.match(said, /a partition of Ceph that this installation would overwrite/);
+  });
+
+  test('writes the system of a machine anew and keeps what etcd and Ceph have; an older one on another disk is left alone', async () => {
     const other = join(folder, 'older.img');
     await copySparse(disk(), other);
     await lab.up({ plan, settings: { ...SETTINGS, other } });
     const before = await changed(other);
-    const said = await installFrom(lab, 'n1', await stickFor(plan.machines[0]!, folder));
+    const said = await installFrom(lab, 'n1', await stickFor(plan.machines[0]!, folder, { osd: true }));
     assert.match(said, /ubda already contains n1/);
     await start(lab, 'n1');
     const login = await loginOf(lab, 'n1', folder);
@@ -78,6 +88,8 @@ describe('the installer', { skip: noLab, timeout: 3_600_000 }, () => {
       await login('sudo cat /var/lib/etcd/member; stat -c %u /var/lib/etcd/member'),
       'revision-7\n901',
     );
+    assert.equal(await login('readlink -f /dev/disk/by-partlabel/osd'), '/dev/ubda8');
+    assert.match(await login('sudo blkid --probe /dev/ubda8'), /LVM2_member/);
     assert.equal(await changed(other), before);
     await lab.power('n1', 'off');
   });

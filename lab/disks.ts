@@ -1,10 +1,12 @@
 /** Disks are sparse files: they cost what is written to them, and a copy costs what is in them. */
 import { existsSync } from 'node:fs';
 import { mkdir, open, readdir, rename, rm, stat, truncate } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { KfsError } from '../base/errors.ts';
+import { ensureBuilder } from '../software/builder/builder.ts';
 import { needSpace } from '../software/builder/cache.ts';
 import { run } from '../software/builder/process.ts';
+import { modelOf, WINDOWS_PARTITIONS } from './models.ts';
 import { type LabPaths, type MachinePaths, machinePaths } from './paths.ts';
 import type { LabMachine, LabPlan, LabSettings } from './spec.ts';
 
@@ -20,11 +22,29 @@ export async function ensureDisks(
   await mkdir(files.root, { recursive: true });
   for (let index = 0; index <= machine.data.length; index++) {
     const file = files.disk(index);
-    if (existsSync(file)) continue;
-    const size = (index === 0 ? settings.disk : settings.data) * GIB;
+    const size = diskBytes(machine, index, settings);
+    // A disk that was never written follows the plan, which may have given it to Ceph since.
+    if (existsSync(file) && ((await stat(file)).size >= size || (await allocated(file)) > 0)) continue;
     if (index === 0 && clone) await copyDisk(clone, file, size);
+    else if (index === 0 && modelOf(machine)?.hadWindows) await windowsDisk(file, size);
     else await blank(file, size);
   }
+}
+
+/** A disk that is for both the system and Ceph is as large as two would be together. */
+export const diskBytes = ({ osd }: LabMachine, index: number, { disk, data }: LabSettings): number =>
+  (index === 0 ? disk + (osd ? data : 0) : data) * GIB;
+
+async function windowsDisk(file: string, size: number): Promise<void> {
+  const draft = `${file}.windows`;
+  await blank(draft, size);
+  const builder = await ensureBuilder();
+  await builder.run(['bash', '-c', 'sfdisk --quiet "$0" <<< "$1"', basename(draft), WINDOWS_PARTITIONS], {
+    binds: [{ from: dirname(file), to: '/out' }],
+    cwd: '/out',
+    what: 'partitioning a disk',
+  });
+  await rename(draft, file);
 }
 
 /** The size of a disk is that of the day it was made: throws when another one is asked for, and a disk is there. */

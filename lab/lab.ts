@@ -9,7 +9,7 @@ import { replaceFile } from '../base/replace-file.ts';
 import { type Lock, type Report, shareLock, takeLock } from '../software/builder/cache.ts';
 import { heldStill } from './checkpoints/running.ts';
 import { type About, CheckpointStore, type StateParts } from './checkpoints/states.ts';
-import { blank, ensureDisks, needLabSpace, refuseOtherSizes } from './disks.ts';
+import { blank, diskBytes, ensureDisks, needLabSpace, refuseOtherSizes } from './disks.ts';
 import { type Engine, engineOf, ensureFirmware } from './engine.ts';
 import { resumeForwards } from './forwards.ts';
 import { type Action, ask, type LabStatus } from './keeper/protocol.ts';
@@ -27,6 +27,7 @@ import { serversOf } from './servers.ts';
 import {
   backendOf,
   checkPlan,
+  firmwareOf,
   type LabMachine,
   type LabPlan,
   type LabSettings,
@@ -161,9 +162,13 @@ export class Lab {
     return status!;
   }
 
-  /** Pulls a machine's network cable out, or plugs it in. */
-  async cable(name: string, plugged: boolean): Promise<void> {
-    await ask(this.paths.socket, { type: 'cable', name, plugged });
+  /** Pulls a machine's network cable out, or plugs it in. A `blocked` port has a carrier, but forwards nothing. */
+  async cable(name: string, plugged: boolean, blocked = false): Promise<void> {
+    await ask(this.paths.socket, { type: 'cable', name, plugged, blocked });
+  }
+
+  async router(on: boolean): Promise<void> {
+    await ask(this.paths.socket, { type: 'router', on });
   }
 
   /**
@@ -292,7 +297,7 @@ export class Lab {
     if (on) throw new KfsError('refused', `${name} is on`, { next: `kfs lab power ${name} off` });
     const files = machinePaths(this.paths, name);
     for (let index = dataOnly ? 1 : 0; index <= machine.data.length; index++) {
-      await blank(files.disk(index), (index === 0 ? settings.disk : settings.data) * 2 ** 30);
+      await blank(files.disk(index), diskBytes(machine, index, settings));
     }
   }
 
@@ -392,7 +397,7 @@ export class Lab {
       const files = machinePaths(this.paths, machine.name);
       await ensureDisks(machine, files, settings, from);
       if (backendOf(machine, settings.backend) === 'qemu')
-        await ensureFirmware(engine.emulator!, settings.firmware, files.firmware);
+        await ensureFirmware(engine.emulator!, firmwareOf(machine, settings.firmware), files.firmware);
     }
   }
 }

@@ -14,6 +14,8 @@ export interface Quirks {
    * saved lab has on its disks is then so much older.
    */
   later?: number | undefined;
+  /** Minutes for which the router lends an address. */
+  lease?: number | undefined;
   /** File of one more disk, behind those of the plan, with what is on it. */
   other?: string | undefined;
 }

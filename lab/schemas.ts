@@ -35,6 +35,7 @@ const settings = z.looseObject({
   sectors: z.number().optional(),
   clock: z.number().optional(),
   networkFirst: z.boolean().optional(),
+  lease: z.number().optional(),
   later: z.number().optional(),
   other: text.optional(),
 });

@@ -7,6 +7,7 @@ import { resolve } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { KfsError } from '../base/errors.ts';
+import { type Model, modelDisk, modelOf } from './models.ts';
 import type { Quirks } from './quirks.ts';
 
 export interface LabMachine {
@@ -17,6 +18,8 @@ export interface LabMachine {
   disk: string;
   /** Data disks as the machine sees them. */
   data: string[];
+  /** Ceph gets a part of the system disk. */
+  osd?: boolean;
 }
 
 export interface LabNetwork {
@@ -86,7 +89,10 @@ const diskNames = (machine: string, backend: Backend, index: number): string[] =
 
 /** A PC can join fast machines: the name of its system disk tells it from them. */
 export const backendOf = ({ name, disk }: LabMachine, usual: Backend): Backend =>
-  diskNames(name, 'qemu', 0).includes(disk) ? 'qemu' : usual;
+  modelOf({ name, disk }) || diskNames(name, 'qemu', 0).includes(disk) ? 'qemu' : usual;
+
+export const firmwareOf = (machine: LabMachine, usual: Firmware): Firmware =>
+  modelOf(machine)?.firmware ?? usual;
 
 export const pcsAmong = (machines: LabMachine[], usual: Backend): LabMachine[] =>
   machines.filter(machine => backendOf(machine, usual) === 'qemu');
@@ -146,7 +152,8 @@ function fromRaw(plan: Raw): LabPlan {
       mac: normalMac(machine.mac),
       address: machine.address,
       disk: machine.disk ?? '',
-      data: machine.data ?? [],
+      data: (machine.data ?? []).filter(disk => disk !== 'system'),
+      ...(machine.data?.includes('system') && { osd: true }),
     })),
     clusterRanges: [plan.pods ?? '10.244.0.0/16', plan.services ?? '10.96.0.0/16'].filter(isRange),
   };
@@ -193,8 +200,11 @@ function refuseDoubles({ network, machines }: LabPlan): void {
 }
 
 function refuseForeignDisks(machine: LabMachine, backend: Backend): void {
+  const model = modelOf(machine);
   [machine.disk, ...machine.data].forEach((disk, index) => {
-    const [real, ...others] = diskNames(machine.name, backend, index);
+    const [real, ...others] = model
+      ? [modelDisk(model, machine.name, index)]
+      : diskNames(machine.name, backend, index);
     if (disk === real || others.includes(disk)) return;
     const fitting = BACKENDS.find(other => diskNames(machine.name, other, index).includes(disk));
     const write = `write ${real} in the plan`;
@@ -208,10 +218,15 @@ function refuseForeignDisks(machine: LabMachine, backend: Backend): void {
 }
 
 /** A plan for a lab of `count` machines: the text of a `cluster.yaml`. `sshConfig` is relative to the plan. */
-export function proposePlan(count: number, backend: Backend, sshConfig: string): string {
-  const machines = Array.from({ length: count }, (_, index) => proposeMachine(index, count, backend)).join(
-    '',
-  );
+export function proposePlan(
+  count: number,
+  backend: Backend,
+  sshConfig: string,
+  models: Model[] = [],
+): string {
+  const machines = Array.from({ length: count }, (_, index) =>
+    proposeMachine(index, count, backend, models[index]),
+  ).join('');
   return `# The plan for the lab's machines, written by \`kfs lab up\`. You can change it and check it with \`kfs plan check\`.
 name: lab
 domain: kfs.home.arpa
@@ -228,16 +243,17 @@ ${machines}`;
 }
 
 /** An odd number of machines are etcd members, at most three; all do everything else. */
-function proposeMachine(index: number, count: number, backend: Backend): string {
+function proposeMachine(index: number, count: number, backend: Backend, model?: Model): string {
   const members = count >= 3 ? 3 : 1;
   const roles = [...(index < members ? ['etcd', 'control'] : []), 'storage', 'node'];
   const octet = 11 + index;
+  const disk = (nth: number) => (model ? modelDisk(model, `n${index + 1}`, nth) : deviceName(backend, nth));
   return `  - name: n${index + 1}
     mac: 52:54:00:77:00:${octet}
     address: 10.77.0.${octet}
     roles: [${roles.join(', ')}]
-    disk: ${deviceName(backend, 0)}
-    data: [${deviceName(backend, 1)}]
-    power: lab
+    disk: ${disk(0)}
+    data: [${model?.hadWindows ? 'system' : disk(1)}]
+${model && !model.hasSerialPort ? '    console: screen\n' : ''}    power: lab
 `;
 }

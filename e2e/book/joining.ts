@@ -22,7 +22,7 @@ export const joiningSuite: Suite = {
   about:
     'blank machines join by themselves, two with the runner, and two while the workstation and the first machine are off',
   run: onCluster('joining', (state, { signal }) => [
-    () => addMachines(state, ['2'], [], signal),
+    () => addMachines(state, ['data=/dev/ubdb', 'data=system'], [], signal),
     () => joinWithRunner(state, ['n2', 'n3'], signal),
     () => survives(state, signal),
     () => runBook(state, [AWAY], signal),

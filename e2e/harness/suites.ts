@@ -9,6 +9,7 @@ import { labBookSuite } from '../book/lab-book.ts';
 import { labBuildSuite } from '../book/lab-build.ts';
 import { labEtcdSuite } from '../book/lab-etcd.ts';
 import { machinesSuite, threeSuite } from '../book/machines.ts';
+import { modelsSuite } from '../book/models.ts';
 import { pcSuite, workersSuite } from '../book/workers.ts';
 import { byHandSuite } from '../by-hand/suite.ts';
 import { killedSuite } from '../killed/suite.ts';
@@ -155,6 +156,7 @@ export const SUITES: Suite[] = [
   byHandSuite,
   joiningSuite,
   workersSuite,
+  modelsSuite,
   pcSuite,
   mistakesSuite,
   killedSuite,

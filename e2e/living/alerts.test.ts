@@ -199,3 +199,15 @@ kfs-status || echo failed; kfs-status --machine`,
     'ok   ceph         own',
   ]);
 });
+
+test('a hang of the network card is a fault, and so is a log that cannot be read', async () => {
+  const seen = await onMachine(
+    `${steps('alerts-card')}
+for log in true 'echo e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang:' false; do
+  stand_in journalctl "$log"
+  sh -eu /run/etc/kfs/status.d/card.sh > /dev/null && echo ok || echo BAD
+done`,
+    ENV,
+  );
+  assert.deepEqual(seen, ['ok', 'BAD', 'BAD']);
+});

@@ -37,7 +37,9 @@ async function prepare(lab: Lab, folder: string): Promise<Login> {
   const login = await installImage(lab, plan.machines[0]!, folder);
   const argv = await loginArgv(lab, 'n1', folder);
   await login('systemctl is-system-running --wait');
-  const input = [...STEPS.map(id => stepById(book, id).text), FEWER_TESTS].join('');
+  const input = ['KFS_SERIAL_PORT=ttyS0\n', ...STEPS.map(id => stepById(book, id).text), FEWER_TESTS].join(
+    '',
+  );
   await execa('ssh', [...argv, 'bash -e'], { input });
   const image = await ensureImage();
   const write = `sudo kfs-root write ${await imageDigest(image)}`;

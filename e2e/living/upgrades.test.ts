@@ -57,16 +57,19 @@ cat old/usr/local/bin/etcd old/usr/bin/ssh; ls old/var/lib/ceph/osd`;
 });
 
 test('a trial has an entry of its own for both boot loaders, until a root is kept', async () => {
-  const script = `${steps('upgrade-os-boot').replace('cd /efi', 'cd /run/test')}
+  const script = `KFS_SERIAL_PORT=ttyS1
+${steps('upgrade-os-boot').replace('cd /efi', 'cd /run/test').replace('/proc/cmdline', 'cmdline')}
 mkdir -p loader/entries grub
-echo 'options root=LABEL=root rw kfs.disk=7' > loader/entries/1-system.conf
+echo 'options root=LABEL=root rw console=tty0 console=ttyS0 kfs.disk=7' | tee cmdline > loader/entries/1-system.conf
 show() { grep -HE '^(linux|options)' loader/entries/*; grep -E 'linux|default' grub/grub.cfg; grep trial grub/grubenv; }
 stand_in findmnt 'echo root'
 kfs-boot kfs.trial=9 && show
 wc --bytes < grub/grubenv
 stand_in findmnt 'echo root-b'
+grep options loader/entries/trial* > cmdline
 kfs-boot && show`;
-  const usual = (root: string) => `root=PARTLABEL=${root} rw kfs.disk=7`;
+  const usual = (root: string) =>
+    `root=PARTLABEL=${root} rw kfs.disk=7 console=tty0 console=${root === 'root' ? 'ttyS0' : 'ttyS1,115200'}`;
   const once = `${usual('root-b')} panic=10 rd.shell=0 rd.emergency=reboot systemd.crash_action=reboot kfs.trial=9`;
   assert.deepEqual(await onMachine(script, {}), [
     ...[

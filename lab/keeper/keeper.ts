@@ -22,7 +22,7 @@ import { findProgram } from '../../base/host-packages.ts';
 import { serveMirror } from '../../software/serve.ts';
 import { Balance } from '../machine/balance.ts';
 import { firewallRules } from '../network/firewall.ts';
-import { bridgeBatch, dnsmasqConfig, tapBatch } from '../network/router.ts';
+import { bridgeBatch, dnsmasqConfig, routerPowerRules, tapBatch } from '../network/router.ts';
 import { serveTime } from '../network/time.ts';
 import { wayOut } from '../network/uplink.ts';
 import { labPaths } from '../paths.ts';
@@ -71,7 +71,10 @@ async function stopRouter(): Promise<void> {
 function startRouter(): void {
   const config = join(paths.run, 'dnsmasq.conf');
   const leases = join(paths.run, 'leases');
-  writeFileSync(config, dnsmasqConfig(plan.network, plan.machines, launch.uplink.dns, leases));
+  writeFileSync(
+    config,
+    dnsmasqConfig(plan.network, plan.machines, launch.uplink.dns, leases, settings.lease),
+  );
   const file = join(paths.logs, 'router.log');
   // execa passes on any file descriptor, but its types know only those up to 9.
   const log = openSync(file, 'a') as 3;
@@ -84,6 +87,13 @@ function startRouter(): void {
     console.error(`the router (dnsmasq) ended with status ${exitCode ?? signal} (its log is ${file})`);
     process.exit(1);
   });
+}
+
+let isRouterOn = true;
+
+function switchRouter(on: boolean): void {
+  command(['nft', '-f', '-'], routerPowerRules(plan.network, on));
+  isRouterOn = on;
 }
 
 /** Programs of the workstation that are run in here ask the lab's router for names. */
@@ -141,6 +151,7 @@ function labStatus(): LabStatus {
     engine,
     ...wayOut(launch.uplink, paths),
     closed: launch.uplink.closed === true,
+    ...(!isRouterOn && { routerOff: true }),
     network: plan.network,
     machines: list,
   };
@@ -148,7 +159,8 @@ function labStatus(): LabStatus {
 
 async function answer(request: Request): Promise<Answer> {
   if (request.type === 'power') await machineOf(request.name).act(request.action);
-  if (request.type === 'cable') await machineOf(request.name).plugCable(request.plugged);
+  if (request.type === 'cable') await machineOf(request.name).plugCable(request.plugged, request.blocked);
+  if (request.type === 'router') switchRouter(request.on);
   if (request.type === 'add') await add(request);
   if (request.type === 'stick') plugStick(request.name, request.file);
   if (request.type === 'wait-off') await waitForOff(request.name, request.timeoutMs);

@@ -7,9 +7,10 @@ import { type Boot, decideBoot } from '../machine/boot.ts';
 import { onOneProcessor } from '../machine/processor.ts';
 import { qemuArgv, qemuCarrier, qemuPowerButton } from '../machine/qemu.ts';
 import { type Hardware, memoryFolder, umlArgv, umlCarrier, umlPowerButton } from '../machine/uml.ts';
+import { modelOf } from '../models.ts';
 import { BRIDGE, tapName } from '../network/router.ts';
 import { type LabPaths, type MachinePaths, machinePaths } from '../paths.ts';
-import { type Backend, backendOf, type LabMachine } from '../spec.ts';
+import { type Backend, backendOf, firmwareOf, type LabMachine } from '../spec.ts';
 import { Console } from './console.ts';
 import type { Action, Launch, MachineStatus } from './protocol.ts';
 
@@ -32,6 +33,7 @@ export class RunningMachine {
   private stick: string | undefined;
   private frozen = false;
   private unplugged = false;
+  private blocked = false;
   /** False once someone wants it off: then its end is not a restart. */
   private wanted = false;
   private queue: Promise<unknown> = Promise.resolve();
@@ -68,6 +70,7 @@ export class RunningMachine {
       ...(this.stick ? { stick: this.stick } : {}),
       ...(this.frozen ? { frozen: true as const } : {}),
       ...(this.unplugged ? { unplugged: true as const } : {}),
+      ...(this.blocked ? { blocked: true as const } : {}),
       ...(this.ended ? { ended: this.ended } : {}),
     };
   }
@@ -79,14 +82,20 @@ export class RunningMachine {
   }
 
   /** Without its cable, the machine's card isn't in the router's switch and has no carrier. */
-  async plugCable(plugged: boolean): Promise<void> {
-    const argv = ['link', 'set', tapName(this.index), ...(plugged ? ['master', BRIDGE] : ['nomaster'])];
+  async plugCable(plugged: boolean, blocked = false): Promise<void> {
+    const argv = [
+      'link',
+      'set',
+      tapName(this.index),
+      ...(plugged && !blocked ? ['master', BRIDGE] : ['nomaster']),
+    ];
     const { failed, stderr } = execaSync(findProgram('ip')!, argv, { reject: false });
     if (failed)
       throw new KfsError('lab-failed', `the cable of ${this.spec.name}: ${stderr.trim()}`, {
         next: 'kfs lab status',
       });
     this.unplugged = !plugged;
+    this.blocked = blocked;
     this.console.note(plugged ? 'network cable plugged in' : 'network cable pulled out');
     await this.setCarrier();
   }
@@ -97,6 +106,7 @@ export class RunningMachine {
     if (this.backend === 'uml') return umlCarrier(paths.run, spec.name, !this.unplugged);
     while (child?.pid && this.child === child && !this.frozen) {
       try {
+        if (modelOf(spec)?.hasSpareCard) await qemuCarrier(paths.run, spec.name, false, 'spare');
         return await qemuCarrier(paths.run, spec.name, !this.unplugged);
       } catch (error) {
         if (!(error as NodeJS.ErrnoException).syscall) throw error;
@@ -229,7 +239,9 @@ export class RunningMachine {
       // The result would also wait for the end of the output, which the kernel's helper processes hold open.
       child.nodeChildProcess.on('exit', (status, signal) => {
         this.kill(); // helpers that outlive the kernel
-        if (this.wanted) this.ended = howItEnded(this.console.recent, status, signal);
+        // A PC restarts without ending its emulator, and may have no serial console on which to say that it's off.
+        const isOff = this.backend === 'qemu' && !this.boot?.kernel && status === 0;
+        if (this.wanted && !isOff) this.ended = howItEnded(this.console.recent, status, signal);
         this.over(child, resolve);
       });
     });
@@ -288,7 +300,12 @@ export class RunningMachine {
         env: { TMPDIR: memoryFolder(launch.settings.memory, files.root) },
       };
     }
-    const pc = { ...hardware, vars: files.firmware, firmware: launch.settings.firmware };
+    const pc = {
+      ...hardware,
+      vars: files.firmware,
+      firmware: firmwareOf(spec, launch.settings.firmware),
+      model: modelOf(spec),
+    };
     return { argv: qemuArgv(launch.emulator!, pc, boot), env: launch.emulator!.env };
   }
 

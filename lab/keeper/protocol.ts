@@ -15,7 +15,8 @@ export type Request =
   /** Plugs a stick (a file) into a machine, or pulls it out when no file is named. */
   | { type: 'stick'; name: string; file?: string }
   /** Pulls a machine's network cable out, or plugs it in. */
-  | { type: 'cable'; name: string; plugged: boolean }
+  | { type: 'cable'; name: string; plugged: boolean; blocked?: boolean }
+  | { type: 'router'; on: boolean }
   /** Machines that join a lab that is up, whether its router still gives addresses, and what PCs among them run on. */
   | {
       type: 'add';
@@ -52,6 +53,8 @@ export interface MachineStatus {
   frozen?: true;
   /** Its network cable is out. */
   unplugged?: true;
+  /** Its port of the switch forwards nothing. */
+  blocked?: true;
   /** Why it is off, when that was nobody's wish. */
   ended?: string;
 }
@@ -67,6 +70,7 @@ export interface LabStatus {
   noWayOut?: string;
   /** Started with `--closed`. The keeper of an older version doesn't say. */
   closed?: boolean;
+  routerOff?: true;
   network: LabPlan['network'];
   machines: MachineStatus[];
 }

@@ -102,7 +102,7 @@ test('the installer is started from outside, once: on its restart the emulator e
     '-kernel',
     '/i/vmlinuz',
     '-append',
-    'a=b',
+    'a=b console=ttyS0',
     '-initrd',
     '/i/initrd',
   ]);

@@ -1,6 +1,7 @@
 /** QEMU: an emulated PC with firmware, for what firmware, boot loader and the distribution's kernel matter to. */
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import type { Model } from '../models.ts';
 import { inDays } from '../network/time.ts';
 import { type Firmware, serialOf } from '../spec.ts';
 import type { Boot } from './boot.ts';
@@ -29,7 +30,7 @@ const PROTECTED = ['-global', 'driver=cfi.pflash01,property=secure,value=on'];
  */
 export function qemuArgv(
   emulator: Emulator,
-  machine: Hardware & { vars: string; firmware: Firmware },
+  machine: Hardware & { vars: string; firmware: Firmware; model?: Model },
   boot: Boot,
 ): string[] {
   const accelerator = emulator.kvm
@@ -40,7 +41,9 @@ export function qemuArgv(
   const [diskNth, cardNth] = networkFirst ? [first + 1, first] : [first, first + 1];
   // With UEFI, the firmware's own network client is tried, and not the one that QEMU puts on the card.
   const uefi = machine.firmware !== 'bios';
-  const rom = uefi ? ',romfile=' : '';
+  const { model } = machine;
+  const card = model?.card ?? 'virtio-net-pci';
+  const rom = uefi && card === 'virtio-net-pci' ? ',romfile=' : '';
   const secure = machine.firmware === 'secure-boot';
   const disks = [...machine.disks, ...(other ? [other] : [])].flatMap((file, index) => [
     ...[
@@ -49,14 +52,16 @@ export function qemuArgv(
     ],
     '-device',
     [
-      `virtio-blk-pci,drive=d${index},serial=${serialOf(machine.name, index)}`,
+      `${diskDevice(model)},drive=d${index},serial=${(model?.serialOf ?? serialOf)(machine.name, index)}`,
       ...(index === 0 ? [`bootindex=${diskNth}`] : []),
       ...(index === 0 && sectors ? [`logical_block_size=${sectors},physical_block_size=${sectors}`] : []),
     ].join(','),
   ]);
   const stick = [
-    ...['-drive', `file=${machine.stick},format=raw,if=none,id=stick`, '-device', 'qemu-xhci'],
-    ...['-device', 'usb-storage,drive=stick,removable=on,bootindex=0'],
+    ...['-drive', `file=${machine.stick},format=raw,if=none,id=stick`],
+    ...(model?.lacksUsb
+      ? ['-device', 'scsi-hd,drive=stick,bootindex=0']
+      : ['-device', 'qemu-xhci', '-device', 'usb-storage,drive=stick,removable=on,bootindex=0']),
   ];
   const flash = [
     ...['-drive', `if=pflash,format=raw,readonly=on,file=${ovmfFile(emulator, 'CODE', machine.firmware)}`],
@@ -68,19 +73,38 @@ export function qemuArgv(
     ...['-name', machine.name, '-machine', secure ? 'q35,smm=on' : 'q35', ...accelerator],
     ...['-smp', '2', '-m', String(machine.memory)],
     ...['-nodefaults', '-display', 'none', '-device', 'virtio-rng-pci'],
-    ...['-chardev', 'stdio,id=console,signal=off', '-serial', 'chardev:console'],
+    ...(model && !model.hasSerialPort
+      ? []
+      : ['-chardev', 'stdio,id=console,signal=off', '-serial', 'chardev:console']),
+    // The chipset always has a watchdog, which would restart a machine that the lab has frozen.
+    ...['-action', `watchdog=${model?.hasWatchdog ? 'reset' : 'none'}`],
+    ...(model ? modelDevices(model, machine.mac) : []),
     ...['-qmp', `unix:${qmpSocket(machine.run, machine.name)},server=on,wait=off`],
     ...(uefi ? flash : []),
     ...disks,
     ...(machine.stick ? stick : []),
     ...['-netdev', `tap,id=u0,ifname=${machine.tap},script=no,downscript=no`],
-    ...['-device', `virtio-net-pci,netdev=u0,mac=${machine.mac},bootindex=${cardNth}${rom}`],
+    ...['-device', `${card},netdev=u0,mac=${machine.mac},bootindex=${cardNth}${rom}`],
     ...Array.from({ length: cards - 1 }, () => ['-device', 'virtio-net-pci']).flat(),
     ...(clock || later ? ['-rtc', `base=${clockOff(clock, later)}`] : []),
-    ...(boot.kernel ? ['-no-reboot', '-kernel', boot.kernel, '-append', boot.args] : []),
+    ...(boot.kernel ? ['-no-reboot', '-kernel', boot.kernel, '-append', withConsole(boot.args)] : []),
     ...(boot.kernel && boot.initrd ? ['-initrd', boot.initrd] : []),
   ];
 }
+
+const withConsole = (args: string): string => (/\bconsole=/.test(args) ? args : `${args} console=ttyS0`);
+
+function diskDevice(model?: Model): string {
+  if (!model) return 'virtio-blk-pci';
+  return model.controller === 'nvme' ? 'nvme' : 'scsi-hd';
+}
+
+const modelDevices = ({ controller, card, hasSpareCard }: Model, mac: string): string[] =>
+  [
+    'VGA',
+    ...(controller === 'nvme' ? [] : [controller]),
+    ...(hasSpareCard ? [`${card},id=spare,mac=02${mac.slice(2)}`] : []),
+  ].flatMap(device => ['-device', device]);
 
 /** The time in UTC, so many hours and days from now, as QEMU reads it. */
 const clockOff = (hours: number, days: number): string =>
@@ -94,8 +118,11 @@ export const qemuPowerButton = (run: string, name: string): Promise<void> =>
   control(qmpSocket(run, name), { execute: 'system_powerdown' });
 
 /** Gives the card its carrier or takes it away. The card stays so when the machine reboots. */
-export const qemuCarrier = (run: string, name: string, carrier: boolean): Promise<void> =>
-  control(qmpSocket(run, name), { execute: 'set_link', arguments: { name: 'u0', up: carrier } });
+export const qemuCarrier = (run: string, name: string, carrier: boolean, card = 'u0'): Promise<void> =>
+  control(qmpSocket(run, name), { execute: 'set_link', arguments: { name: card, up: carrier } });
+
+export const qemuScreenshot = (run: string, name: string, filename: string): Promise<void> =>
+  control(qmpSocket(run, name), { execute: 'screendump', arguments: { filename, format: 'png' } });
 
 /** Sends one command to QEMU's control socket, and waits for the answer. */
 function control(path: string, command: { execute: string; arguments?: object }): Promise<void> {

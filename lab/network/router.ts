@@ -33,6 +33,7 @@ export function dnsmasqConfig(
   machines: LabMachine[],
   upstream: string | undefined,
   leases: string,
+  minutes?: number,
 ): string {
   return [
     `interface=${BRIDGE}`,
@@ -45,7 +46,7 @@ export function dnsmasqConfig(
     `domain=${network.domain}`,
     `local=/${network.domain}/`,
     'expand-hosts',
-    ...(network.withoutLeases ? [] : leaseLines(network, machines, leases)),
+    ...(network.withoutLeases ? [] : leaseLines(network, machines, leases, minutes)),
     ...machines.map(({ name, address }) => `host-record=${name}.${network.domain},${name},${address}`),
     `host-record=router.${network.domain},router,${network.router}`,
     `host-record=workstation.${network.domain},workstation,${network.workstation}`,
@@ -54,8 +55,13 @@ export function dnsmasqConfig(
   ].join('\n');
 }
 
-const leaseLines = (network: LabNetwork, machines: LabMachine[], leases: string): string[] => [
-  `dhcp-range=${network.subnet.split('/')[0]},static,${netmask(network.subnet)},12h`,
+const leaseLines = (
+  network: LabNetwork,
+  machines: LabMachine[],
+  leases: string,
+  minutes?: number,
+): string[] => [
+  `dhcp-range=${network.subnet.split('/')[0]},static,${netmask(network.subnet)},${minutes ? `${minutes}m` : '12h'}`,
   'dhcp-authoritative',
   `dhcp-leasefile=${leases}`,
   ...machines.map(({ name, mac, address }) => `dhcp-host=${mac},${name},${address}`),
@@ -64,6 +70,24 @@ const leaseLines = (network: LabNetwork, machines: LabMachine[], leases: string)
   `dhcp-option=option:ntp-server,${network.router}`,
   'log-dhcp',
 ];
+
+/** Input of `nft -f -`. A router that is off gives no leases, names, time, or way out. The switch keeps working. */
+export const routerPowerRules = ({ router }: LabNetwork, isOn: boolean): string => `table ip router_off
+delete table ip router_off
+${
+  isOn
+    ? ''
+    : `table ip router_off {
+  chain input {
+    type filter hook input priority -1
+    udp dport 67 drop
+    iifname "${BRIDGE}" ip daddr ${router} meta l4proto { udp, icmp } drop
+    iifname "${BRIDGE}" tcp dport 53 drop
+  }
+  chain forward { type filter hook forward priority -1; oifname != "${BRIDGE}" drop; }
+}`
+}
+`;
 
 /** `10.77.0.0/24` to `255.255.255.0`. */
 export function netmask(subnet: string): string {

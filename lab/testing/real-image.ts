@@ -43,7 +43,7 @@ export async function stickFor(machine: LabMachine, folder: string, job: Partial
   writeConfig(yaml, config);
   const stick = join(folder, 'stick.img');
   const time = ['10.77.0.1'];
-  await makeStick({ image, machines: [{ ...machine, time, ...job, config }], out: stick });
+  await makeStick({ image, machines: [{ ...machine, time, serial: 'ttyS0', ...job, config }], out: stick });
   return stick;
 }
 

@@ -107,6 +107,7 @@ function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
     ...contents,
     hooks: hooksOf(outline.hooks, steps),
     ...(outline.procedures && { procedures: proceduresOf(outline.procedures, steps) }),
+    ...(outline.equivalent && { equivalent: outline.equivalent }),
     ...(outline.retired && { retired: outline.retired }),
     ...(outline.routes && { routes: outline.routes.routes.map(route => routeOf(route, contents)) }),
     ...(troubles.length > 0 && { troubles }),

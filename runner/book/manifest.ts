@@ -188,6 +188,8 @@ export interface Manifest {
   procedures?: Record<string, string[]>;
   /** The ids of earlier editions' steps, each with the step that replaces it. */
   retired?: Record<string, string>;
+  /** A step's former digest, with the one that does the same wherever the former could run. */
+  equivalent?: Record<string, string>;
   routes?: Route[];
   troubles?: Trouble[];
   health: HealthTest[];

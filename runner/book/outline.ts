@@ -32,6 +32,7 @@ export interface Outline {
   procedures?: WrittenHooks;
   routes?: WrittenRoutes;
   retired?: Record<string, string>;
+  equivalent?: Record<string, string>;
   repository?: Repository;
   findings: Finding[];
 }
@@ -47,6 +48,7 @@ interface Written {
   procedures?: WrittenHooks['steps'];
   routes?: WrittenRoute[];
   retired?: Record<string, string>;
+  equivalent?: Record<string, string>;
   parts?: (WrittenPage & { numbered?: boolean; chapters?: (WrittenPage & { pages?: WrittenPage[] })[] })[];
 }
 
@@ -76,6 +78,7 @@ export function outlineFromYaml(yaml: string, file: string, files: readonly stri
   const repository = written.repository ? repositoryOf(written.repository) : undefined;
   return {
     title: written.title ?? '',
+    ...(written.equivalent && { equivalent: written.equivalent }),
     ...(written.retired && { retired: written.retired }),
     ...(written.hooks && { hooks: { steps: written.hooks, place: placeOf('hooks') } }),
     ...(written.procedures && { procedures: { steps: written.procedures, place: placeOf('procedures') } }),

@@ -26,7 +26,7 @@ const CA_PATH = 'etc/kfs/services-ca.crt';
 
 /** The kernel's, for a machine that asks there. */
 export const installArguments = (url: string): string =>
-  `root=LABEL=root console=tty0 console=ttyS0 rd.systemd.unit=kfs-install.target kfs.install=${url}`;
+  `root=LABEL=root rd.systemd.unit=kfs-install.target kfs.install=${url}`;
 
 /** Where systemd finds what a machine does before it is installed. */
 const DESCRIBE = {

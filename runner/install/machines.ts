@@ -1,16 +1,18 @@
 /** What the plan says of a machine's installation, in the installer's words. */
 
 import type { Job } from '../../software/os-image/job.ts';
-import type { Plan, PlannedMachine } from '../plan/plan.ts';
+import { type Plan, type PlannedMachine, SYSTEM_DISK, serialPortOf } from '../plan/plan.ts';
 import { mirrorUrl } from '../plan/served.ts';
 import type { InstallMachine } from './arming.ts';
 import type { OwnAddress } from './own-address.ts';
 
 /** The workstation's clock is asked first: it has signed the certificates. */
-export const jobOf = (plan: Plan, { name, disk, contents }: PlannedMachine): Job => ({
-  name,
-  disk,
-  erase: contents === 'erase',
+export const jobOf = (plan: Plan, machine: PlannedMachine): Job => ({
+  name: machine.name,
+  disk: machine.disk,
+  erase: machine.contents === 'erase',
+  osd: machine.data.includes(SYSTEM_DISK),
+  serial: serialPortOf(machine),
   time: [mirrorUrl(plan), ...plan.network.time],
 });
 

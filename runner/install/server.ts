@@ -149,7 +149,7 @@ async function jobOf(options: InstallServerOptions, arming: Arming): Promise<str
     `sha256 ${sum.slice(0, 64)}`,
     `size ${size.trim()}`,
   ];
-  return `${jobLines({ ...arming, time: planned.time })}${lines.join('\n')}\n\n${config}`;
+  return `${jobLines({ ...arming, time: planned.time, osd: planned.osd, serial: planned.serial })}${lines.join('\n')}\n\n${config}`;
 }
 
 async function bodyOf(request: IncomingMessage, limit: number): Promise<string> {

@@ -4,7 +4,8 @@ import { KfsError } from '../../base/errors.ts';
 import { contains, formatAddress, parseAddress, parseRange } from './addresses.ts';
 import { mac, normalMac } from './fields.ts';
 import type { PlanPath } from './issue.ts';
-import { ROLES, type Role } from './plan.ts';
+import { ROLES, type Role, SYSTEM_DISK } from './plan.ts';
+import { machineFromReport, readReport } from './report.ts';
 import type { WrittenPlan } from './schema.ts';
 
 export type WrittenMachine = WrittenPlan['machines'][number];
@@ -28,7 +29,19 @@ export interface Answers {
   machine?: Partial<WrittenMachine>[];
 }
 
-const MACHINE_KEYS = ['name', 'mac', 'address', 'disk', 'contents', 'data', 'roles', 'power'] as const;
+const MACHINE_KEYS = [
+  'name',
+  'mac',
+  'address',
+  'disk',
+  'contents',
+  'data',
+  'roles',
+  'power',
+  'console',
+  'report',
+  'erase',
+] as const;
 
 const MACHINE_FORM =
   'name=n1,mac=52:54:00:00:00:01,address=192.168.1.21,disk=/dev/sda,data=/dev/sdb,roles=etcd+control';
@@ -53,14 +66,24 @@ export function parseMachine(text: string): Partial<WrittenMachine> {
       });
     machine[key] = key === 'data' ? dataDisks(value) : key === 'roles' ? value.split(/\s*\+\s*/) : value;
   }
-  return machine as Partial<WrittenMachine>;
+  return withReport(machine);
+}
+
+type MachineKeys = Partial<WrittenMachine> & { report?: string; erase?: string };
+
+function withReport({ report, erase, ...given }: MachineKeys): Partial<WrittenMachine> {
+  if (report !== undefined) return machineFromReport(readReport(report), erase, given);
+  if (erase === undefined) return given;
+  throw new KfsError('usage', '`erase=` names a disk of a report, but the machine has no report', {
+    next: 'add `report=FILE`',
+  });
 }
 
 /** A name below /dev/disk contains the disk's model, which can have a `+` of its own. */
 function dataDisks(value: string): string[] {
   if (['', 'none', '[]'].includes(value.toLowerCase())) return [];
   return value
-    .split(/\s*\+\s*(?=\/)/)
+    .split(/\s*\+\s*(?=\/|system$)/)
     .flatMap(disk => (disk.startsWith('/dev/disk/') ? disk : disk.split('+')));
 }
 
@@ -114,14 +137,17 @@ export function defaultRoles(index: number, data: string[] | undefined): Role[] 
 }
 
 function completeMachine(machine: Partial<WrittenMachine>, index: number): WrittenMachine {
+  const stores = machine.roles?.includes('storage') ?? index === 0;
+  const data = machine.data ?? (stores ? [SYSTEM_DISK] : []);
   return {
     name: machine.name ?? `n${index + 1}`,
     mac: normalMac(machine.mac ?? ''),
     address: machine.address ?? '',
-    roles: machine.roles ?? defaultRoles(index, machine.data),
+    roles: machine.roles ?? defaultRoles(index, data),
     disk: machine.disk ?? '',
     ...(machine.contents && { contents: machine.contents }),
-    data: machine.data ?? [],
+    data,
+    ...(machine.console && { console: machine.console }),
     power: machine.power ?? 'manual',
   };
 }

@@ -94,7 +94,12 @@ function machineText(machine: WrittenMachine, index: number): string {
     ['  roles', flowText(machine.roles), ''],
     ['  disk', flowText(machine.disk), 'the system disk'],
     ...(machine.contents ? [['  contents', machine.contents, ''] as [string, string, string]] : []),
-    ['  data', flowText(machine.data ?? []), 'for Ceph (the installer never changes them)'],
+    [
+      '  data',
+      flowText(machine.data ?? []),
+      'for Ceph: whole disks, or `system` for a part of the system disk',
+    ],
+    ...(machine.console ? [['  console', machine.console, ''] as [string, string, string]] : []),
     ['  power', flowText(machine.power ?? 'manual'), 'manual means that you press the power button'],
   ];
   return fields

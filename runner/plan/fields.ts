@@ -2,6 +2,7 @@
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { formatRange, parseAddress, parseRange, parseSpan } from './addresses.ts';
+import { SYSTEM_DISK } from './plan.ts';
 
 /** A message of two halves, what and what to do; `shape.ts` takes it apart again. */
 export const say = (what: string, next: string): string => `${what} → ${next}`;
@@ -138,6 +139,11 @@ export const disk = text(/^\/dev\/.+$/)
           : 'write a path below /dev, such as `/dev/sda` or `/dev/disk/by-id/…`',
       ),
   });
+
+export const dataDisk = text(/^(\/dev\/.+|system)$/).superRefine((text, context) => {
+  const message = text === SYSTEM_DISK ? undefined : disk.safeParse(text).error?.issues[0]?.message;
+  if (message) context.addIssue({ code: 'custom', message });
+});
 
 /** An address or a full DNS name. */
 export const host = z.string().refine(text => parseAddress(text) !== undefined || isDomainName(text), {

@@ -49,6 +49,7 @@ export function nextMachines(plan: Plan, given: Partial<WrittenMachine>[]): Writ
       disk: machine.disk ?? sameDisks([last.disk])[0] ?? '',
       ...(machine.contents && { contents: machine.contents }),
       data,
+      ...(machine.console && { console: machine.console }),
       power: machine.power ?? last.power,
     });
   }

@@ -17,6 +17,11 @@ export const PLACES = [
   ...ROLES.map(role => `new ${role}` as const),
 ] as const;
 
+/** In place of a data disk: a partition of the system disk. */
+export const SYSTEM_DISK = 'system';
+
+export const CONSOLES = ['screen', 'ttyS0', 'ttyS1'] as const;
+
 export interface PlannedMachine {
   name: string;
   mac: string;
@@ -26,8 +31,9 @@ export interface PlannedMachine {
   disk: string;
   /** What becomes of it if the system disk holds something else than this machine; default: `keep`. */
   contents?: 'keep' | 'erase' | undefined;
-  /** Data disks, /dev paths; never touched by the installer. */
+  /** Data disks, /dev paths or `SYSTEM_DISK`; never touched by the installer. */
   data: string[];
+  console?: (typeof CONSOLES)[number] | undefined;
   power: 'manual' | 'lab';
 }
 
@@ -66,6 +72,12 @@ export interface Plan {
     | undefined;
   /** In order; the first is the one that is brought up alone. */
   machines: PlannedMachine[];
+}
+
+/** The serial port that is a console besides the screen. A lab machine has one unless the plan says otherwise. */
+export function serialPortOf(machine: PlannedMachine): string | undefined {
+  const chosen = machine.console ?? (machine.power === 'lab' ? 'ttyS0' : 'screen');
+  return chosen === 'screen' ? undefined : chosen;
 }
 
 /** Whether every machine is the lab's, so that nothing on them is worth keeping. */

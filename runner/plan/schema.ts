@@ -8,6 +8,7 @@ import { applications } from './applications.ts';
 import { backup } from './backup.ts';
 import {
   address,
+  dataDisk,
   disk,
   domainName,
   file,
@@ -20,7 +21,7 @@ import {
   user,
   version,
 } from './fields.ts';
-import { type Plan, ROLES } from './plan.ts';
+import { CONSOLES, type Plan, ROLES } from './plan.ts';
 import { COMPONENTS, type Component, meantVersions, VERSIONS } from './versions.ts';
 
 const reservation = z.strictObject({
@@ -106,7 +107,21 @@ const machine = z.strictObject({
     .describe(
       "What the installer does if the system disk contains anything except this machine's own installation: `keep` it and stop (the default), or `erase` it.",
     ),
-  data: z.array(disk).default([]).describe('Data disks for Ceph. The installer never changes them.'),
+  data: z
+    .array(dataDisk)
+    .default([])
+    .describe(
+      'Data disks for Ceph, which the installer never changes. With `system`, Ceph gets a partition of the system disk.',
+    ),
+  console: z
+    .enum(CONSOLES, {
+      error: ({ input }) =>
+        say(`there is no console \`${String(input)}\``, `write one of ${CONSOLES.join(', ')}`),
+    })
+    .optional()
+    .describe(
+      'Where the machine shows its messages and its emergency shell: the `screen` (the default, except in the lab), or a serial port at 115200 baud. A change takes effect with the next installation or `kfs upgrade --os`.',
+    ),
   power: z
     .enum(['manual', 'lab'], {
       error: ({ input }) =>

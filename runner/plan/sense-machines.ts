@@ -148,7 +148,7 @@ const storageDisks: Rule = draft =>
           {
             path: [...path, 'data'],
             what: `${nameOf(machine, index)} has the role storage but no data disk`,
-            next: 'add a disk under `data`, or remove the role',
+            next: 'add a disk under `data` (`system` for a part of the system disk), or remove the role',
           },
         ]
       : [],
@@ -176,7 +176,7 @@ const disks: Rule = draft =>
         findings.push({
           path: where,
           what: `the data disk ${disk} is the system disk of ${own}, which the installer erases`,
-          next: 'name another disk (`lsblk` on the machine lists all disks)',
+          next: 'name another disk (`lsblk` on the machine lists all disks), or write `system` to give Ceph a part of this one',
         });
       } else if (data.indexOf(disk) < at) {
         findings.push({

@@ -9,7 +9,7 @@ import { ALERTS_HOUR } from './alerts.ts';
 import { siteNames, siteNamespaces } from './applications.ts';
 import { BACKUP_HOUR } from './backup.ts';
 import { buildBelow, buildOf } from './builds.ts';
-import { type Plan, type PlannedMachine, ROLES, subjectsOf } from './plan.ts';
+import { type Plan, type PlannedMachine, ROLES, SYSTEM_DISK, serialPortOf, subjectsOf } from './plan.ts';
 import { mirrorUrl } from './served.ts';
 import { COMPONENTS } from './versions.ts';
 
@@ -242,7 +242,14 @@ export const MACHINE_VARIABLES: MachineVariable[] = [
   machine('KFS_MAC', "its network card's MAC address", ({ mac }) => mac),
   machine('KFS_ROLES', 'its roles, a list', ({ roles }) => roles.join(' ')),
   machine('KFS_DISK', 'its system disk', ({ disk }) => disk),
-  machine('KFS_DATA_DISKS', 'its data disks, a list', ({ data }) => data.join(' ')),
+  machine('KFS_DATA_DISKS', 'its data disks, a list', ({ data }) =>
+    data.map(disk => (disk === SYSTEM_DISK ? '/dev/disk/by-partlabel/osd' : disk)).join(' '),
+  ),
+  machine(
+    'KFS_SERIAL_PORT',
+    'its serial console; empty if it has only the screen',
+    one => serialPortOf(one) ?? '',
+  ),
   holding(
     'machines',
     machine(

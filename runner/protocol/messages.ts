@@ -12,7 +12,16 @@ import type { Health } from '../cluster/health/model.ts';
 import type { Cell, JournalEvent, RunMode } from '../events.ts';
 import type { LabPreparation, LabSwitch } from '../lab/messages.ts';
 import type { CertificateSummary } from '../pki/summary.ts';
-import type { BookInfo, PlanEdit, PlanInfo, PlanView, RunInfo, SeriesInfo, ShellInfo } from './views.ts';
+import type {
+  BookInfo,
+  PlanEdit,
+  PlanInfo,
+  PlanValue,
+  PlanView,
+  RunInfo,
+  SeriesInfo,
+  ShellInfo,
+} from './views.ts';
 
 export type * from '../cluster/health/model.ts';
 export type { Cell, CellStatus, JournalEvent, Outcome, RunMode } from '../events.ts';
@@ -111,6 +120,8 @@ export type ClientMessage =
   | { type: 'route'; request: number; name: string }
   | { type: 'runs'; request: number; step: string; subject: string }
   | { type: 'plan.view'; request: number; edits: PlanEdit[] }
+  /** The fields that follow from a machine's report. `erase` has the serial numbers that the reader has confirmed. */
+  | { type: 'plan.report'; request: number; text: string; erase: string }
   | { type: 'plan.save'; request: number; edits: PlanEdit[]; digest: string }
   | { type: 'certificates'; request: number }
   /** How many machines may join that the plan doesn't have; with `count`, so many more during the next hour. */
@@ -143,6 +154,7 @@ export interface Replies {
   route: null;
   runs: { runs: RunInfo[] };
   'plan.view': PlanView;
+  'plan.report': Record<string, PlanValue | null>;
   'plan.save': PlanView;
   certificates: { certificates: CertificateSummary[]; folder: string };
   /** `until`: ISO 8601. `serving`: machines are welcome, and the service that starts them runs. */

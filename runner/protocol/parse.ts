@@ -81,6 +81,7 @@ const client = z.discriminatedUnion('type', [
   asked('route', { name }),
   asked('runs', { step: name, subject: name }),
   asked('plan.view', { edits }),
+  asked('plan.report', { text: z.string(), erase: z.string() }),
   asked('plan.save', { edits, digest: z.union([digest, z.literal('')]) }),
   asked('certificates', {}),
   asked('stuck', { retry: z.boolean().optional() }),

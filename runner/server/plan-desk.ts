@@ -3,11 +3,13 @@ import { existsSync } from 'node:fs';
 import { parse } from 'yaml';
 import { KfsError } from '../../base/errors.ts';
 import { createPlan, editPlan, planDigest, savePlan } from '../plan/edit.ts';
+import { parseFinishablePlan } from '../plan/finishable.ts';
 import type { PlanIssue } from '../plan/issue.ts';
 import { MAX_ALIASES } from '../plan/limits.ts';
 import { readPlanText } from '../plan/load.ts';
 import { nextMachines } from '../plan/next-machines.ts';
 import type { Plan } from '../plan/plan.ts';
+import { machineFromReport, parseReport } from '../plan/report.ts';
 import { planJsonSchema } from '../plan/schema.ts';
 import type { PlanEdit, PlanProblem, PlanValue, PlanView } from '../protocol/messages.ts';
 import type { Hub } from './hub.ts';
@@ -48,7 +50,8 @@ export class PlanDesk {
   view(edits: PlanEdit[]): PlanView {
     const exists = existsSync(this.#file);
     const before = exists ? readPlanText(this.#file) : PROPOSAL;
-    const { text, plan, issues } = editPlan(before, edits, this.#file);
+    const { text, plan } = editPlan(before, edits, this.#file);
+    const { issues } = parseFinishablePlan(text, this.#file);
     return {
       ...{ file: this.#file, exists, text, digest: exists ? planDigest(before) : '' },
       fields: fieldsOf(text),
@@ -57,6 +60,17 @@ export class PlanDesk {
       joining: plan ? [1, 2].flatMap(count => joiningTo(plan, count)) : [],
       stale: this.#staleUnder(plan),
     };
+  }
+
+  /** Null removes a field: what was allowed for the former disk must not hold for this one. */
+  report(text: string, erase: string): Record<string, PlanValue | null> {
+    const {
+      mac = null,
+      disk = null,
+      data = null,
+      contents = null,
+    } = machineFromReport(parseReport(text), erase);
+    return { mac, disk, contents, data };
   }
 
   save(edits: PlanEdit[], digest: string): PlanView {

@@ -150,6 +150,7 @@ const ANSWERS: Answers = {
   },
 
   'plan.view': ({ plan }, _client, { edits }) => plan.view(edits),
+  'plan.report': ({ plan }, _client, { text, erase }) => plan.report(text, erase),
   'plan.save': ({ plan }, _client, { edits, digest }) => plan.save(edits, digest),
   certificates: ({ certificates }) => certificates(),
   newcomers: ({ hub, newcomers }, _client, { count }) => newcomers(hub.runner.plan(), count),

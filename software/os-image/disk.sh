@@ -13,7 +13,7 @@ root_mib=3072
 
 # The installer draws another identifier for each disk, and writes it here too.
 disk_id=4b465303-0000-4000-8000-000000000004
-arguments="root=LABEL=root rw console=tty0 console=ttyS0 kfs.disk=$disk_id"
+arguments="root=LABEL=root rw kfs.disk=$disk_id"
 first="ignition.firstboot ignition.platform.id=metal"
 
 # The EFI system partition. The volume id and dates are fixed, so that the same input gives the same image.
@@ -34,8 +34,6 @@ entry 'Kubernetes From Scratch' 1 "$arguments" | put - ::/loader/entries/1-syste
 # GRUB asks for the same flag file that the first boot removes.
 printf 'set first="%s"\n' "$first" | put - ::/ignition.firstboot
 cat <<GRUB | put - ::/grub/grub.cfg
-serial --unit=0 --speed=115200
-terminal_output console serial
 set timeout=0
 if [ -f (\$root)/ignition.firstboot ]; then source (\$root)/ignition.firstboot; fi
 menuentry "Kubernetes From Scratch" { linux /vmlinuz $arguments \$first

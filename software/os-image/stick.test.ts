@@ -32,6 +32,11 @@ describe('a stick', { skip: denied?.why ?? false, timeout: 900_000 }, () => {
     assert.equal(statSync(at('stick.img')).mode & 0o777, 0o600);
   });
 
+  test('is outdated when the plan shares the disk with Ceph, which changes no config', async () => {
+    const wrong = await verifyStick(at('stick.img'), folder, [{ ...machines[0]!, osd: true }]);
+    assert.deepEqual(wrong, ['the plan for n1 has changed']);
+  });
+
   test('of which a byte has changed is told from a right one', async () => {
     const offset = readFileSync(at('stick.img')).indexOf(image.subarray(4096, 4128));
     assert.ok(offset > 0);

@@ -1,6 +1,6 @@
 /** The stick: what installs the image on the machines of the plan, as one file to write to any USB stick. */
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { chmod, copyFile, mkdir, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -30,9 +30,19 @@ export interface StickOptions {
 /** Names of a machine's files on the stick: FAT knows no colons. */
 const stickName = (mac: string): string => mac.toLowerCase().replaceAll(':', '-');
 
-export async function makeStick(options: StickOptions): Promise<void> {
+export const makeStick = (options: StickOptions): Promise<void> => make('install', options);
+
+/** It has neither the image nor a config, so it can install nothing, and is no secret. */
+export const makeReportStick = (options: Omit<StickOptions, 'machines'>): Promise<void> =>
+  make('report', { ...options, machines: [] });
+
+async function make(purpose: 'install' | 'report', options: StickOptions): Promise<void> {
   const { image, machines, report, signal } = options;
   const out = resolve(options.out);
+  if (statSync(out, { throwIfNoEntry: false })?.isFile() === false)
+    throw new KfsError('usage', `${out} isn't an ordinary file`, {
+      next: 'name a file, and then copy that to the stick with dd',
+    });
   for (const { name, config } of machines) {
     if (existsSync(config)) continue;
     throw new KfsError('image-failed', `${name} has no config in ${config}`, { next: 'kfs image config' });
@@ -56,7 +66,7 @@ export async function makeStick(options: StickOptions): Promise<void> {
       await writeFile(join(configs, `${stickName(mac)}.job`), `${jobLines(machine)}${made}`);
       await copyFile(config, join(configs, `${stickName(mac)}.ign`));
     }
-    tell(10, `for ${machines.map(({ name }) => name).join(', ')}`);
+    tell(10, `for ${machines.map(({ name }) => name).join(', ') || 'any machine'}`);
     const binds = [
       ...[
         { from: import.meta.dirname, to: '/src' },
@@ -68,7 +78,12 @@ export async function makeStick(options: StickOptions): Promise<void> {
         { from: await ensureLoaders(report, signal), to: '/loaders' },
       ],
     ];
-    await builder.run(['bash', '/src/stick.sh'], { binds, cwd: '/out', what: 'making the stick', signal });
+    await builder.run(['bash', '/src/stick.sh', purpose], {
+      binds,
+      cwd: '/out',
+      what: 'making the stick',
+      signal,
+    });
     await chmod(join(draft, 'stick.img'), 0o600);
     await rename(join(draft, 'stick.img'), out);
     tell(100, out);
@@ -83,21 +98,27 @@ export async function verifyStick(stick: string, image: string, machines: StickM
   if (!existsSync(stick)) return ["the file doesn't exist"];
   const builder = await ensureBuilder();
   const binds = [{ from: dirname(resolve(stick)), to: '/stick' }];
-  const read = async (file: string) => {
-    const script = `mcopy -n -i "/stick/$1@@2M" "::/$2" - 2>/dev/null | sha256sum`;
+  const read = async (file: string, filter = 'cat') => {
+    const script = `mcopy -n -i "/stick/$1@@2M" "::/$2" - 2>/dev/null | ${filter} | sha256sum`;
     const command = ['sh', '-c', script, 'sh', basename(stick), file];
     return (await builder.run(command, { binds, what: `reading ${stick}` })).output.slice(0, 64);
   };
   const wrong: string[] = [];
   if ((await read('os.raw.zst')) !== (await imageDigest(image)))
     wrong.push('its image differs from the one that you built');
-  for (const { name, mac, config } of machines) {
+  for (const machine of machines) {
+    const { name, mac, config } = machine;
     const own = createHash('sha256')
       .update(await readFile(config))
       .digest('hex');
     const done = await read(`machines/${stickName(mac)}.done`);
     if ((await read(`machines/${stickName(mac)}.ign`)) !== own && done === NOTHING)
       wrong.push(`no config of ${name}`);
+    else if (done === NOTHING) {
+      const job = await read(`machines/${stickName(mac)}.job`, "sed '/^made /d'");
+      if (job !== createHash('sha256').update(jobLines(machine)).digest('hex'))
+        wrong.push(`the plan for ${name} has changed`);
+    }
   }
   return wrong;
 }

@@ -8,7 +8,12 @@ import { ensureImage, hasImage, imageFolder, madeImage } from '../../../software
 import { remarksOn, writeConfig } from '../../../software/os-image/config.ts';
 import { imageDigest } from '../../../software/os-image/digests.ts';
 import { placeImage } from '../../../software/os-image/place.ts';
-import { makeStick, type StickMachine, verifyStick } from '../../../software/os-image/stick.ts';
+import {
+  makeReportStick,
+  makeStick,
+  type StickMachine,
+  verifyStick,
+} from '../../../software/os-image/stick.ts';
 import { planOnDisk } from '../../cluster/open.ts';
 import { jobOf } from '../../install/machines.ts';
 import { loadPlan } from '../../plan/load.ts';
@@ -47,6 +52,7 @@ export function register(program: Command): void {
     });
   registerConfig(image);
   registerStick(image);
+  registerReportStick(image);
 }
 
 const isForLab = (context: Globals): boolean => ofLab(planOnDisk(context) ?? null);
@@ -112,6 +118,24 @@ function registerStick(image: Command): void {
       throw new KfsError('image-failed', `${stick}: ${wrong.join('; ')}`, {
         next: 'create the stick again: kfs image usb',
       });
+    });
+}
+
+function registerReportStick(image: Command): void {
+  image
+    .command('report')
+    .description('create an image file of the stick with which a machine describes itself (needs no plan)')
+    .requiredOption('--out <file>', 'the file to write')
+    .action(async ({ out }: { out: string }, command: Command) => {
+      const report = progressLine();
+      await interruptible(async signal =>
+        makeReportStick({ image: await ensureImage({ report, signal }), out, report, signal }),
+      );
+      printResult(
+        globals(command),
+        { out },
+        `wrote ${out}. Write it to a USB stick, and start the machine from that`,
+      );
     });
 }
 

@@ -2,15 +2,9 @@
 import type { Command } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
 import { environmentFor, renderEnv } from '../../plan/environment.ts';
+import { parseFinishablePlan } from '../../plan/finishable.ts';
 import { formatIssue } from '../../plan/issue.ts';
-import {
-  loadPlan,
-  loadPlanIfAny,
-  PlanError,
-  type PlanIssue,
-  parsePlan,
-  readPlanText,
-} from '../../plan/load.ts';
+import { loadPlan, loadPlanIfAny, PlanError, type PlanIssue, readPlanText } from '../../plan/load.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { renderState } from '../../plan/render.ts';
 import { planJsonSchema } from '../../plan/schema.ts';
@@ -108,7 +102,7 @@ function registerCheck(parent: Command): void {
     .action((_flags: object, command: Command) => {
       const { paths, json } = globals(command);
       const text = readPlanText(paths.plan);
-      const { plan, issues } = parsePlan(text, paths.plan);
+      const { plan, issues } = parseFinishablePlan(text, paths.plan);
       const warnings = plan ? planWarnings(plan, text, paths.plan) : [];
       if (json)
         printJson({

@@ -61,6 +61,11 @@ export const ALERT_KINDS = new Map<string, AlertKind>(
       PAGES.alerts,
     ),
     quotas: patient('A shared claim is nearly full.', 'kubectl get pvc --all-namespaces', PAGES.alerts),
+    card: patient(
+      'The network card has hung. If that repeats, add another card.',
+      'sudo journalctl -e -p warning _TRANSPORT=kernel',
+      PAGES.smart,
+    ),
     smart: urgent('A disk expects to fail.', 'sudo smartctl --scan', PAGES.smart),
   }),
 );

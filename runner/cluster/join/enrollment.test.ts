@@ -9,6 +9,7 @@ import { proposePlan } from '../../../lab/spec.ts';
 import { Armings } from '../../install/arming.ts';
 import { describer } from '../../install/welcome/describer.ts';
 import { Welcomes } from '../../install/welcome/welcome.ts';
+import { parseMachine } from '../../plan/answers.ts';
 import { loadPlan } from '../../plan/load.ts';
 import { statePaths } from '../../state.ts';
 import { enrollmentOf } from './enrollment.ts';
@@ -107,6 +108,20 @@ test('a machine with somebody’s data is told why it may not join, and gets no 
   assert.equal((await describe(pc, '192.0.2.9')).status, 200, 'it is told to reboot only once');
   await welcomes.begin(1, soon());
   assert.equal((await describe(description(NEW, disk('sda')), '192.0.2.9')).status, 202);
+});
+
+test('the command that is printed for such a machine works with its serial number', async t => {
+  const { describe, said, welcomes } = workstation(t);
+  await welcomes.begin(1, soon());
+  await describe(description(NEW, disk('disk/by-serial/S1', 'used')), '192.0.2.9');
+  const keys = said.at(-1)!.split('kfs plan add ')[1]!;
+  assert.throws(() => parseMachine(keys), /no disk with the serial number/);
+  assert.deepEqual(parseMachine(keys.replace('NUMBER', 'S1')), {
+    mac: NEW,
+    disk: '/dev/disk/by-serial/S1',
+    data: [],
+    contents: 'erase',
+  });
 });
 
 test('after its time nobody is welcome', async t => {

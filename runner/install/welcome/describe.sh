@@ -5,12 +5,12 @@
 # goes wrong here is for the installer to say, which asks the same workstation.
 set -uo pipefail
 source /usr/lib/kfs/kfs-disk.sh
+source /usr/lib/kfs/kfs-wait.sh
 say() { echo "kfs-install: [$(cut -d. -f1 /proc/uptime) s] $*" | /usr/sbin/kfs-consoles; }
 
 url=$(sed -n 's/.*\bkfs\.install=\([^ ]*\).*/\1/p' /proc/cmdline)
 [[ -n $url ]] || exit 0
-systemctl start systemd-networkd.service
-/usr/lib/systemd/systemd-networkd-wait-online --any --timeout=90 || exit 0
+wait_for_network || exit 0
 date=$(curl --silent --insecure --head --connect-timeout 10 --retry 20 --retry-delay 3 --retry-connrefused "$url" |
   sed -n 's/^[Dd]ate: //p' | tr -d '\r')
 [[ -n $date ]] || exit 0
@@ -21,15 +21,6 @@ if (($(date +%s) < $(date --date="$date" +%s))); then
   date --utc --set="$date" >/dev/null
 fi
 
-# The name with the serial number is the disk's own, in whichever order the disks are found.
-name_of() {
-  local name
-  for name in /dev/disk/by-serial/*; do
-    if [[ $name -ef $1 ]]; then printf '%s' "$name"; return; fi
-  done
-  printf '%s' "$1"
-}
-
 describe() {
   local disk kind removable turns state
   sed '/00:00:00:00:00:00/d; s/^/card /' /sys/class/net/*/address | sort -u
@@ -37,7 +28,7 @@ describe() {
     [[ $kind == disk && $removable == 0 ]] || continue
     state=used
     if is_empty "$disk"; then state=empty; fi
-    echo "disk $(name_of "$disk") $(blockdev --getsize64 "$disk") $(blockdev --getss "$disk") $state $turns"
+    echo "disk $(permanent_name "$disk") $(blockdev --getsize64 "$disk") $(blockdev --getss "$disk") $state $turns"
   done < <(lsblk --nodeps --noheadings --raw --paths --output NAME,TYPE,RM,ROTA)
 }
 

@@ -4,9 +4,10 @@
  * its own disk. All others are sent on to the installer, which asks whether they are armed.
  */
 import { readFile, stat } from 'node:fs/promises';
+import { type Chosen, chooseDisks, type FoundDisk } from '../../plan/choose-disks.ts';
 import type { Armings, InstallMachine } from '../arming.ts';
 import type { OwnAddress } from '../own-address.ts';
-import { type Chosen, chooseDisks, type FoundDisk, parseDisks } from './disks.ts';
+import { parseDisks } from './disks.ts';
 import type { Welcomes } from './welcome.ts';
 
 export interface Answer {
@@ -84,6 +85,11 @@ async function join(mac: string, disks: FoundDisk[], options: DescriberOptions):
   if (typeof chosen === 'string') {
     await welcomes.turnAway(mac);
     tell(`a new machine (${mac}) can't join, and goes on to its own disk: ${chosen}`);
+    const report = disks.some(({ empty }) => !empty) && (await welcomes.keepReport(mac, disks));
+    if (report)
+      tell(
+        `if you need nothing on a disk, confirm its serial number, and arm the machine: kfs plan add report=${report},erase=NUMBER`,
+      );
     return { status: 409, text: `this machine can't join: ${chosen}\n` };
   }
   const machine = await welcomes.join(mac, () => enrollment.enroll({ ...chosen, mac }));

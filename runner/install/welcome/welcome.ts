@@ -2,10 +2,13 @@
  * How many unknown machines may still join, until when, and which have: one file, `welcome.json`. Those that have joined
  * stay listed until they are armed, also after the welcome has ended. Whoever changes the file holds its lock.
  */
+import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { readJson } from '../../../base/json-file.ts';
 import { withLock } from '../../../base/lock.ts';
+import type { FoundDisk } from '../../plan/choose-disks.ts';
+import type { MachineReport } from '../../plan/report.ts';
 import { replaceJson } from '../replace-json.ts';
 
 const welcomeSchema = z.object({
@@ -31,13 +34,16 @@ const MOST_TURNED_AWAY = 256;
 export class Welcomes {
   readonly #file: string;
   readonly #lock: string;
+  readonly #reports: string;
 
   constructor(folder: string) {
     this.#file = join(folder, 'welcome.json');
     this.#lock = join(folder, 'welcome.lock');
+    this.#reports = join(folder, 'reports');
   }
 
-  begin(count: number, until: Date): Promise<Welcome> {
+  async begin(count: number, until: Date): Promise<Welcome> {
+    if (count > 0) await rm(this.#reports, { recursive: true, force: true });
     return this.#change(({ joining }) => ({ left: count, until: until.toISOString(), joining }));
   }
 
@@ -73,6 +79,15 @@ export class Welcomes {
       ...welcome,
       turnedAway: [...turnedAway, mac].slice(-MOST_TURNED_AWAY),
     }));
+  }
+
+  /** What a PC that was turned away has said of itself, until the next welcome. Returns the file, if there was room. */
+  async keepReport(mac: string, disks: FoundDisk[]): Promise<string | undefined> {
+    await mkdir(this.#reports, { recursive: true, mode: 0o700 });
+    if ((await readdir(this.#reports)).length >= MOST_TURNED_AWAY) return undefined;
+    const file = join(this.#reports, `${mac.replaceAll(':', '-')}.json`);
+    replaceJson(file, { format: 1, cards: [{ mac, link: true }], disks } satisfies MachineReport);
+    return file;
   }
 
   async leave(mac: string): Promise<void> {

@@ -131,3 +131,16 @@ test('a matrix of 200 steps by 10 machines is derived in well under a second', (
   });
   assert.ok(Math.min(...taken) < 1000, `${taken.join(', ')} ms`);
 });
+
+test('a former text that the book calls equivalent makes nothing stale, until the text changes again', () => {
+  const statuses = (present: string) => {
+    const story = new Story({ ...chain(), equivalent: { former: present } });
+    story.done('one', { digest: 'former' });
+    story.done('two');
+    const before = [story.status('one'), story.status('two')];
+    story.done('one');
+    return [...before, story.status('two')];
+  };
+  assert.deepEqual(statuses(chain().steps[0]!.digest), ['done', 'done', 'done']);
+  assert.deepEqual(statuses('a text in between'), ['stale', 'stale', 'stale']);
+});

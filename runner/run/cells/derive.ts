@@ -202,7 +202,11 @@ export class Cells {
     const step = this.#sources.book.step(ref.step);
     const version = latest(this.folded(ref));
     if (!step || !version) return undefined;
-    if (differ === differing ? version.digest !== step.digest : this.#doesOther(step, version.digest))
+    if (
+      differ === differing
+        ? !this.#isSame(version.digest, step.digest)
+        : this.#doesOther(step, version.digest)
+    )
       return this.#whatChanged(step, version.digest);
     const now = this.#sources.inputs(step, ref.subject);
     const [name] = differ(version.inputs, now);
@@ -260,9 +264,13 @@ export class Cells {
     );
   }
 
+  #isSame(before: string, now: string): boolean {
+    return before === now || this.#sources.book.manifest.equivalent?.[before] === now;
+  }
+
   /** Whether a step with one digest does something else than with the other, and is not only proven otherwise. */
   #doesOther(step: Step, before: string, now = step.digest): boolean {
-    if (before === now) return false;
+    if (this.#isSame(before, now)) return false;
     const [old, other] = [before, now].map(digest =>
       digest === step.digest ? step : this.#sources.text?.(digest),
     );

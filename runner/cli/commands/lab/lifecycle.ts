@@ -7,6 +7,7 @@ import { KfsError } from '../../../../base/errors.ts';
 import { ensureTestImage } from '../../../../lab/image/test-image.ts';
 import { Lab, type LabStatus, type Report } from '../../../../lab/lab.ts';
 import { readBootFile } from '../../../../lab/machine/boot.ts';
+import { MODELS } from '../../../../lab/models.ts';
 import { type Quirks, refuseQuirks } from '../../../../lab/quirks.ts';
 import {
   BACKENDS,
@@ -26,6 +27,7 @@ import { addQuirks, whole } from './quirks.ts';
 
 interface UpFlags extends Quirks {
   machines?: number;
+  models?: string[];
   backend?: Backend;
   firmware?: Firmware;
   memory?: number;
@@ -41,6 +43,12 @@ export function registerLifecycle(lab: Command): void {
     .command('up')
     .description('start the network and the machines')
     .option('--machines <n>', 'number of machines, if there is no plan yet', whole(1, 60))
+    .addOption(
+      new Option('--models <name...>', 'one emulated computer of each model, if there is no plan yet')
+        .choices(Object.keys(MODELS))
+        .conflicts('machines')
+        .implies({ backend: 'qemu' }),
+    )
     .addOption(
       new Option(
         '--backend <name>',
@@ -82,13 +90,26 @@ export function registerLifecycle(lab: Command): void {
 async function up({ paths, json }: Globals, flags: UpFlags): Promise<void> {
   const lab = new Lab(paths.lab);
   const report = reporter(json);
-  const { power, machines, image, closed, ...rest } = flags;
+  const { power, machines, models, image, closed, ...rest } = flags;
   const before = await lab.spec().catch(() => undefined);
   if (!existsSync(paths.plan)) {
     const sshConfig = relative(dirname(paths.plan), lab.paths.sshConfig);
     const backend = flags.backend ?? before?.settings.backend ?? 'uml';
-    createPlan(paths.plan, proposePlan(machines ?? 1, backend, sshConfig), 0o644);
+    createPlan(
+      paths.plan,
+      proposePlan(
+        models?.length ?? machines ?? 1,
+        backend,
+        sshConfig,
+        models?.map(name => MODELS[name]!),
+      ),
+      0o644,
+    );
     report({ phase: 'plan', done: 1, total: 1, text: `wrote ${paths.plan}` });
+  } else if (models) {
+    throw new KfsError('usage', `--models writes a plan, but there is one already: ${paths.plan}`, {
+      next: 'leave out --models, or use another state directory: kfs --state DIR lab up',
+    });
   } else if (machines !== undefined) {
     const known = (await readPlan(paths.plan)).machines.length;
     if (known !== machines) {

@@ -2,14 +2,15 @@
 
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import type { Command } from 'commander';
+import { join, resolve } from 'node:path';
+import { Argument, type Command } from 'commander';
 import { KfsError } from '../../../../base/errors.ts';
 import { findProgram } from '../../../../base/host-packages.ts';
 import { attach } from '../../../../lab/attach.ts';
 import { ACTIONS, type Action } from '../../../../lab/keeper/protocol.ts';
 import { Lab } from '../../../../lab/lab.ts';
 import { readBootFile } from '../../../../lab/machine/boot.ts';
+import { qemuScreenshot } from '../../../../lab/machine/qemu.ts';
 import { insideLabArgv } from '../../../../lab/ssh.ts';
 import { switchOn } from '../../../lab/switch-on.ts';
 import type { StatePaths } from '../../../state.ts';
@@ -36,22 +37,39 @@ export function registerMachines(lab: Command): void {
     });
   lab
     .command('cable <name...>')
-    .usage('[options] <name...> <out|in>')
-    .description('pull out the network cables of these machines (out), or plug them in (in)')
+    .usage('[options] <name...> <out|in|blocked>')
+    .description(
+      'pull out the network cables of these machines (out), plug them in (in), or let the switch forward nothing for them (blocked)',
+    )
     .action(async (words: string[], _options, command: Command) => {
       const [names, way] = [words.slice(0, -1), words.at(-1)];
       if (names.length === 0)
         throw new KfsError('usage', 'the command needs a machine, and then out or in', {
           next: 'kfs lab cable n1 out',
         });
-      if (way !== 'out' && way !== 'in')
+      if (way !== 'out' && way !== 'in' && way !== 'blocked')
         throw new KfsError('usage', `a cable is in or out, not ${way}`, {
           next: `kfs lab cable ${names.join(' ')} out`,
         });
       await change(command, async lab => {
-        for (const name of names) await lab.cable(name, way === 'in');
+        for (const name of names) await lab.cable(name, way !== 'out', way === 'blocked');
       });
     });
+  lab
+    .command('router')
+    .addArgument(new Argument('<state>').choices(['on', 'off']))
+    .description(
+      'switch the router on or off: its leases, names, time, and way out (the switch keeps working)',
+    )
+    .action((state: string, _options, command: Command) =>
+      change(command, lab => lab.router(state === 'on')),
+    );
+  lab
+    .command('screen <name> <file>')
+    .description('save the screen of an emulated model as a PNG file')
+    .action((name: string, file: string, _options, command: Command) =>
+      change(command, lab => saveScreen(lab, name, file)),
+    );
   lab
     .command('stick <name> [image]')
     .description(
@@ -91,6 +109,16 @@ export function registerMachines(lab: Command): void {
     .action(async (name: string, flags: { dataOnly?: boolean }, command: Command) =>
       change(command, lab => lab.wipe(name, flags)),
     );
+}
+
+async function saveScreen(lab: Lab, name: string, file: string): Promise<void> {
+  await lab.consoleOf(name); // throws for a machine that the lab doesn't have
+  await qemuScreenshot(lab.paths.run, name, resolve(file)).catch((cause: NodeJS.ErrnoException) => {
+    throw new KfsError('refused', cause.syscall ? `${name} is off, or has no screen` : cause.message, {
+      next: `only a model that is on has a screen. For other machines: kfs lab console ${name}`,
+      cause,
+    });
+  });
 }
 
 /** With `--json`, the result of a change to a machine is the lab's status. */

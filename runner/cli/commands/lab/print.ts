@@ -26,9 +26,10 @@ export function printStatus(status: LabStatus | { up: false }, json: boolean): v
       ? `no connection to other networks${status.noWayOut ? ` (${status.noWayOut})` : ''}`
       : `connected to other networks by ${status.uplink}`;
   process.stdout.write(`lab on ${status.network.subnet}, ${status.backend} (${status.engine}), ${out}\n`);
+  if (status.routerOff) process.stdout.write('the router is off\n');
   for (const machine of status.machines) {
     const from = machine.from ? ` from ${machine.from}` : '';
-    const how = `${machine.frozen ? ', frozen' : ''}${machine.unplugged ? ', its cable out' : ''}`;
+    const how = `${machine.frozen ? ', frozen' : ''}${machine.unplugged ? ', its cable out' : ''}${machine.blocked ? ', its port blocked' : ''}`;
     const ended = machine.ended ? `: ${machine.ended}` : '';
     const since = machine.since.replace(/\.\d+Z$/, 'Z');
     process.stdout.write(

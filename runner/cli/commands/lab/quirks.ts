@@ -20,6 +20,7 @@ export function addQuirks(up: Command): void {
       'start the lab as it would be this many days from now (0: today)',
       whole(0, 3650),
     )
+    .option('--lease <minutes>', 'how long the router lends an address (default: 720)', whole(2, 10_080))
     .option(
       '--other <file>',
       'add a disk with the contents of this file, such as an older installation',

@@ -7,15 +7,17 @@ import { loadPlan } from '../../../plan/load.ts';
 import { singleMemberAdvice } from '../../../plan/next-machines.ts';
 import { ofLab } from '../../../plan/plan.ts';
 import { globals } from '../../context.ts';
+import { disksInWords } from './disks.ts';
 
 const HELP = `
-For a real machine, give the MAC address of its network card. Everything else follows from the machines in your plan:
+For a real machine, give its report or its MAC address. Everything else follows from the machines in your plan:
 the next name, the next free address, the same disks. Change what you like in the plan, or say it here with the keys
-name, address, disk, contents, data, roles, and power, which \`kfs plan init --help\` explains.
+name, address, disk, contents, data, roles, power, console, and erase, which \`kfs plan init --help\` explains.
 
 etcd needs an odd number of members. If your plan has one, add two machines with one command, and both get the roles
 etcd and control. A machine that you add alone doesn't get these roles.
 
+  kfs plan add report=/mnt/reports/52-54-00-00-00-02.json
   kfs plan add mac=52:54:00:00:00:02 mac=52:54:00:00:00:03
   kfs plan add mac=52:54:00:00:00:04,disk=/dev/nvme0n1,data=/dev/sda+/dev/sdb
   kfs plan add mac=52:54:00:00:00:05,data=none   a machine without a data disk
@@ -38,6 +40,8 @@ export function registerAdd(parent: Command): void {
       else
         for (const { name, address, roles } of joining)
           process.stdout.write(`added ${name}, ${address}: ${roles.join(', ')}\n`);
+      if (!json && words.some(word => /report\s*=/i.test(word)))
+        process.stdout.write(joining.map(disksInWords).join(''));
       const advice = singleMemberAdvice(loadPlan(paths.plan));
       if (advice) process.stderr.write(`${advice}\n`);
     });

@@ -7,11 +7,13 @@ import { replaceFile } from '../../../../base/replace-file.ts';
 import { type Answers, flagOf, missingFlags, parseMachine, planFrom } from '../../../plan/answers.ts';
 import { composePlan, SCHEMA_FILE } from '../../../plan/compose.ts';
 import { createPlan } from '../../../plan/edit.ts';
+import { parseFinishablePlan } from '../../../plan/finishable.ts';
 import { PlanError, parsePlan, readPlanText } from '../../../plan/load.ts';
 import { renderState } from '../../../plan/render.ts';
 import { planJsonSchema, type WrittenPlan } from '../../../plan/schema.ts';
 import { BOOK_FOLDER } from '../../../state.ts';
 import { type Globals, globals, paint } from '../../context.ts';
+import { disksInWords } from './disks.ts';
 
 const EXAMPLES = `
 Without a terminal, or with --no-ask or --json, the command asks nothing, and
@@ -19,6 +21,7 @@ you must add --subnet and --machine. If this computer has no address in that
 network, you must also add --workstation.
 
   kfs plan init
+  kfs plan init --machine report=/mnt/reports/52-54-00-00-00-01.json
   kfs plan init --subnet 192.168.1.0/24 --workstation 192.168.1.10 --machine \\
     mac=52:54:00:00:00:01,address=192.168.1.21,disk=/dev/sda,data=/dev/sdb
 
@@ -28,9 +31,13 @@ network, you must also add --workstation.
   address   the IP address that the router gives it
   disk      the system disk
   contents  what the installer does if the disk isn't empty: keep or erase
-  data      data disks for Ceph, joined with +, or none
+  data      data disks for Ceph, joined with +, or none, or system for a part
+            of the system disk (the first machine's default)
   roles     etcd, control, storage, and node, joined with +
   power     who presses the power button: manual (you) or lab
+  console   screen, or a serial port: ttyS0 or ttyS1
+  report    a file from the report stick, which gives mac, disk, and data
+  erase     serial numbers of that report's disks that may be erased, joined with +
 
 Without roles, the first machine gets all of them. Every other machine runs pods
 and gives its data disks to Ceph.`;
@@ -120,13 +127,14 @@ function complete(flags: Answers): Answers {
 async function init({ paths, json }: Globals, answers: Answers, strict: boolean): Promise<void> {
   const written = planFrom(answers);
   const text = composePlan(written);
-  const { plan, issues } = parsePlan(text, paths.plan);
+  const { plan, issues } = parseFinishablePlan(text, paths.plan);
   if (!plan && strict) throw unusable(written, issues);
   const schema = join(dirname(paths.plan), SCHEMA_FILE);
   createPlan(paths.plan, text, 0o644);
   replaceFile(schema, `${JSON.stringify(planJsonSchema(), null, 2)}\n`, 0o644);
   if (!plan) throw new PlanError(paths.plan, issues);
   renderState(plan, paths, { checkout: BOOK_FOLDER });
+  if (!json) process.stdout.write(plan.machines.map(disksInWords).join(''));
   if (json)
     process.stdout.write(
       `${JSON.stringify({ plan: paths.plan, schema, env: paths.env, sshConfig: paths.sshConfig })}\n`,

@@ -10,8 +10,8 @@ import {
   ownSubnet,
   type WrittenMachine,
 } from '../../../plan/answers.ts';
-import { address, disk, domainName, host, label, mac, range } from '../../../plan/fields.ts';
-import { ROLES } from '../../../plan/plan.ts';
+import { address, dataDisk, disk, domainName, host, label, mac, range } from '../../../plan/fields.ts';
+import { ROLES, SYSTEM_DISK } from '../../../plan/plan.ts';
 import { tellsTime } from '../../../plan/time-server.ts';
 
 /** A field of the plan's schema; only what judges a text is used. */
@@ -88,7 +88,11 @@ async function machineQuestions(
   machine.address ??= await text(`${own}: the address that the router gives it`, address);
   machine.disk ??= await text(`${own}: system disk, for the installation`, disk, '/dev/sda');
   machine.data ??= words(
-    await text(`${own}: data disks for Ceph, separated by spaces (leave empty for none)`, diskList, ''),
+    await text(
+      `${own}: data disks for Ceph, separated by spaces (\`system\` for a part of the system disk${index === 0 ? '' : ', or empty for none'})`,
+      diskList,
+      index === 0 ? SYSTEM_DISK : '',
+    ),
   );
   const usual = defaultRoles(index, machine.data);
   machine.roles ??= await checkbox({
@@ -104,7 +108,7 @@ const words = (line: string): string[] => line.split(/\s+/).filter(Boolean);
 const diskList: Form = {
   safeParse: value =>
     words(String(value))
-      .map(word => disk.safeParse(word))
+      .map(word => dataDisk.safeParse(word))
       .find(result => result.error) ?? {},
 };
 

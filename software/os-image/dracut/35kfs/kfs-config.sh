@@ -2,16 +2,14 @@
 # kfs-config: before Ignition looks for its config, put the one from the ESP where it looks.
 # The file is local to the disk, it never went over a network, and the first boot removes it.
 set -euo pipefail
+source /usr/lib/kfs/kfs-wait.sh
 exec > >(exec /usr/sbin/kfs-consoles) 2>&1
 
 if grep --quiet --word-regexp 'ignition.config.url=[^ ]*' /proc/cmdline; then exit 0; fi
 
 esp=/dev/disk/by-label/ESP
-for _ in $(seq 100); do
-  if [[ -b $esp ]]; then break; fi
-  sleep 0.2
-done
-if [[ ! -b $esp ]]; then
+say() { echo "kfs-config: $*"; }
+if ! wait_for 180 "the system disk" test -b "$esp"; then
   echo "kfs-config: no partition has the label ESP"
   exit 1
 fi

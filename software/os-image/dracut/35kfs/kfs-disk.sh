@@ -6,7 +6,7 @@
 list_disks() {
   lsblk --nodeps --noheadings --paths --output NAME,SIZE,MODEL,SERIAL | sed 's/^/  /'
   if grep --quiet --no-messages '^0x0104' /sys/bus/pci/devices/*/class || dmesg | grep --quiet 'remapped NVMe'; then
-    echo "  A controller is in RAID mode and may hide disks: choose AHCI in the firmware's settings."
+    echo "  A controller is in RAID mode and may hide disks: choose AHCI in the firmware's settings, or HBA mode in a server's."
   fi
 }
 
@@ -17,6 +17,18 @@ describe_disk() {
   for name in /dev/disk/by-id/* /dev/disk/by-serial/*; do
     if [[ $name -ef $1 ]]; then echo "  $name"; fi
   done
+}
+
+# The name with the serial number is the disk's own, unless another disk has the same number, as cheap ones may.
+permanent_name() {
+  local name serial
+  serial=$(lsblk --nodeps --noheadings --raw --output SERIAL "$1")
+  if (($(lsblk --nodeps --noheadings --raw --output SERIAL | grep --count --line-regexp --fixed-strings -- "$serial") == 1)); then
+    for name in /dev/disk/by-serial/*; do
+      if [[ $name -ef $1 ]]; then echo "$name" && return; fi
+    done
+  fi
+  echo "$1"
 }
 
 # No signature of anything, and nothing in the first MiB either: data may be encrypted without a sign of it.
@@ -48,6 +60,20 @@ is_this_machine() {
 root_ca() {
   jq --raw-output '.storage.files[]? | select(.path | endswith("-root.crt")).contents.source' "$config" |
     sed 's/^data:;base64,//' | base64 --decode
+}
+
+# The sector at which Ceph's partition begins on a disk of so many bytes. 12 GiB at the front and 7 at the end are the
+# system's. Containers get a fifth of the rest, and at least 8 GiB. A later installation must arrive at the same number.
+osd_start() {
+  local rest=$((($1 >> 30) - 19))
+  ((rest >= 21)) && echo $(((12 + (rest > 40 ? rest / 5 : 8)) << 21))
+}
+
+# Whether the disk has no partition of Ceph, or one that begins at this sector.
+spares_osd() {
+  local part
+  part=$(partition_of "$1" osd)
+  [[ -z $part || $(<"/sys/class/block/${part##*/}/start") == "$2" ]]
 }
 
 # An installation that is cut short leaves no partition table. This line in the last sector tells the next one whose etcd

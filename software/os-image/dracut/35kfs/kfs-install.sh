@@ -7,6 +7,7 @@
 # bootable before its digest is proven: the partition table is written last.
 set -euo pipefail
 source /usr/lib/kfs/kfs-disk.sh
+source /usr/lib/kfs/kfs-wait.sh
 exec 2> >(exec /usr/sbin/kfs-consoles)
 
 say() { echo "kfs-install: [$(cut -d. -f1 /proc/uptime) s] $*" >&2; }
@@ -35,16 +36,12 @@ value_of() { sed -n -e '/^$/q' -e "s/^$1 //p" "$job"; }
 # The stick: the first partition with its label.
 from_stick() {
   local stick=/dev/disk/by-label/KFS-STICK
-  for _ in $(seq 150); do
-    if [[ -b $stick ]]; then break; fi
-    sleep 0.2
-  done
-  [[ -b $stick ]] || fail "no stick labelled KFS-STICK appeared within 30 s"
+  wait_for 180 "the stick" test -b "$stick" || fail "no stick labelled KFS-STICK appeared. In a virtual machine, attach it as a disk"
   modprobe --quiet vfat || true
   mkdir -p /run/stick
   mount -t vfat "$stick" /run/stick
-  mac=$(known_mac)
-  [[ -n $mac ]] || fail "the stick has no config for this machine's network cards ($(cards | tr '\n' ' '))"
+  [[ -w /run/stick ]] || fail "the stick is read-only, so the installer can't take the host key off it"
+  wait_for 60 "a network card of the plan" find_mac || fail "the stick has no config for this machine's network cards ($(cards | tr '\n' ' '))"
   if [[ -f /run/stick/machines/$mac.done ]]; then
     say "this machine was already installed from this stick. Remove the stick and switch the machine on"
     sync
@@ -59,18 +56,12 @@ from_stick() {
   config=/run/stick/machines/$mac.ign
 }
 
-# The MAC address of this machine that the stick knows: a file named by it lies in machines/. Drivers take their time.
-known_mac() {
-  local mac
-  for _ in $(seq 50); do
-    for mac in $(cards); do
-      if [[ -f /run/stick/machines/${mac//:/-}.job ]]; then
-        printf '%s' "${mac//:/-}"
-        return
-      fi
-    done
-    sleep 0.2
+# Sets mac to the address of this machine that the stick knows: a file named by it lies in machines/.
+find_mac() {
+  for mac in $(cards | tr : -); do
+    if [[ -f /run/stick/machines/$mac.job ]]; then return; fi
   done
+  false
 }
 
 # The config is on the disk now, so it goes from the stick: one that is lost later gives no host key away.
@@ -90,9 +81,8 @@ from_workstation() {
   local url=$1 ca=/etc/kfs/services-ca.crt code date
   local nobody="nothing answered at $url with a certificate of this cluster. Is kfs install serve running there?"
   [[ -s $ca ]] || fail "this initial RAM disk has no CA certificate. Start the machine with the files from kfs install boot"
-  systemctl start systemd-networkd.service
-  /usr/lib/systemd/systemd-networkd-wait-online --any --timeout=90 ||
-    fail "no network after 90 s. Check the cable, and the router's lease for one of $(cards | tr '\n' ' ')"
+  wait_for_network ||
+    fail "no network after 180 s. Check the cable, and the router's lease for one of $(cards | tr '\n' ' ')"
   umask 077
   mkdir -p /run/kfs
   job=/run/kfs/job
@@ -162,11 +152,9 @@ if [[ -n $url ]]; then from=workstation; else from=stick; fi
 machine=$(value_of machine)
 planned=$(value_of disk)
 mib=$((size / 1048576 - 1))
-for _ in $(seq 50); do
-  if [[ -b $planned ]]; then break; fi
-  sleep 0.2
-done
-[[ -b $planned ]] || fail "there is no disk $planned. The disks are: $(echo && list_disks)"
+serial=$(value_of serial)
+if [[ -n $serial ]] && stty --file="/dev/$serial" 115200 clocal 2>/dev/null; then echo "$serial" >/run/kfs-serial; fi
+wait_for 180 "the disk $planned" test -b "$planned" || fail "there is no disk $planned. The disks are: $(echo && list_disks)"
 disk=$(realpath "$planned")
 [[ $want =~ ^[0-9a-f]{64}$ ]] || fail "the $from has no digest of the image"
 [[ $(blockdev --getsize64 "$disk") -ge $size ]] || fail "$disk is smaller than the image"
@@ -175,9 +163,16 @@ disk=$(realpath "$planned")
 
 [[ -z $(partition_of "$disk" KFS-STICK) ]] || fail "$disk is the stick itself. The disks are: $(echo && list_disks)"
 
+osd=
+if [[ $(value_of osd) == yes ]]; then
+  osd=$(osd_start "$(blockdev --getsize64 "$disk")") || fail "$disk is too small for both the system and Ceph, which need 40 GiB"
+fi
+
 keep=no
 if has_mark "$disk" || is_this_machine "$disk"; then
   keep=yes
+  spares_osd "$disk" "$osd" || fail "$disk has a partition of Ceph that this installation would overwrite.
+  Keep \`system\` under \`data\` in your plan, and the disk's size as it was."
   say "$disk already contains $machine. The installer replaces the system and keeps etcd's data"
 elif ! is_empty "$disk"; then
   [[ $(value_of erase) == yes ]] || fail "$disk isn't empty and doesn't contain $machine of this cluster:
@@ -219,6 +214,7 @@ sgdisk --randomize-guids "$disk" >/dev/null 2>&1
 if [[ $(blockdev --getsize64 "$disk") -ge $((28 << 30)) ]]; then
   sgdisk --new=7:-4G:0 --change-name=7:monitor --new=6:-3G:0 --change-name=6:root-b "$disk" >/dev/null
 fi
+if [[ -n $osd ]]; then sgdisk --new="8:$osd:0" --change-name=8:osd "$disk" >/dev/null; fi
 blockdev --flushbufs "$disk"
 blockdev --rereadpt "$disk" || true
 udevadm settle
@@ -226,6 +222,7 @@ udevadm settle
 say "writing the machine's config to its disk"
 monitor=$(partition_of "$disk" monitor)
 if [[ $keep != yes && -n $monitor ]]; then wipefs --all --quiet "$monitor"; fi
+if [[ $keep != yes && -n $osd ]]; then wipefs --all --quiet "$(partition_of "$disk" osd)"; fi
 spare=$(partition_of "$disk" root-b)
 if [[ -n $spare ]]; then wipefs --all --quiet "$spare"; fi
 esp=$(partition_of "$disk" ESP)
@@ -234,7 +231,7 @@ mkdir -p /run/esp
 mount -t vfat "$esp" /run/esp
 # Disks can change places when the stick is out. So the config and the boot loaders name the one that was written.
 id=$(sfdisk --disk-id "$disk")
-sed -i "s/kfs\.disk=[^ ]*/kfs.disk=${id,,}/" /run/esp/loader/entries/*.conf /run/esp/grub/grub.cfg
+sed -i "s/kfs\.disk=[^ ]*/kfs.disk=${id,,}${serial:+ console=tty0 console=$serial,115200}/" /run/esp/loader/entries/*.conf /run/esp/grub/grub.cfg
 jq --arg disk "$planned" '(.storage.disks[]? | select(.device == $disk).device) = "/dev/disk/kfs-system"' \
   "$config" >/run/config.ign
 cat /run/config.ign >/run/esp/config.ign

@@ -12,17 +12,23 @@ installkernel() {
 install() {
   inst_multiple cut seq head awk grep cat sleep curl zstd sfdisk sgdisk e2fsck sha256sum tee mkfifo dd sed sync \
     blockdev blkdiscard mount umount modprobe lsblk udevadm usermod useradd groupadd cmp od mv rm \
-    date stat sort tr ls cp chmod journalctl test realpath mountpoint base64 wipefs jq dmesg hwclock efibootmgr
+    date stat sort tr ls cp chmod journalctl test realpath mountpoint base64 wipefs jq dmesg hwclock efibootmgr stty
 
   # The installer; over the network it asks for its address as the system will, so that it gets the same one.
   inst_script "$moddir/kfs-install.sh" /usr/sbin/kfs-install
   inst_script "$moddir/kfs-clock.sh" /usr/sbin/kfs-clock
   inst_script "$moddir/kfs-consoles.sh" /usr/sbin/kfs-consoles
   inst_simple "$moddir/kfs-disk.sh" /usr/lib/kfs/kfs-disk.sh
-  inst_simple /etc/systemd/network/90-dhcp.network
-  for unit in kfs-install.service kfs-install.target kfs-network.service; do
+  inst_simple "$moddir/kfs-wait.sh" /usr/lib/kfs/kfs-wait.sh
+  inst_multiple /etc/systemd/network/{90-dhcp.network,50-e1000e.link}
+  for unit in kfs-{install,report}.{service,target} kfs-network.service; do
     inst_simple "$moddir/$unit" "$systemdsystemunitdir/$unit"
   done
+
+  # The report, with which a machine describes itself.
+  inst_multiple smartctl ip timeout
+  inst_script "$moddir/kfs-report.sh" /usr/sbin/kfs-report
+  inst_simple "$moddir/kfs-report.jq" /usr/lib/kfs/report.jq
 
   # Which disk is the system's, for the initial RAM disk too.
   inst_rules 61-kfs-disks.rules

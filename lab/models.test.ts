@@ -1,0 +1,29 @@
+import assert from 'node:assert/strict';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { diskBytes } from './disks.ts';
+import { MODELS, modelOf } from './models.ts';
+import { backendOf, checkPlan, DEFAULTS, firmwareOf, proposePlan, readPlan } from './spec.ts';
+
+test('the lab knows each model by its disk, also among fast machines', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-models-'));
+  const file = join(folder.path, 'cluster.yaml');
+  writeFileSync(file, proposePlan(4, 'uml', 'ssh_config', Object.values(MODELS)));
+  const plan = await readPlan(file);
+  checkPlan(plan, 'uml');
+  const made = plan.machines.map(one => [
+    modelOf(one)?.controller,
+    backendOf(one, 'uml'),
+    firmwareOf(one, 'uefi'),
+    diskBytes(one, 0, DEFAULTS) / 2 ** 30,
+    one.data.length,
+  ]);
+  assert.deepEqual(made, [
+    ['nvme', 'qemu', 'secure-boot', 42, 0],
+    ['megasas', 'qemu', 'bios', 32, 1],
+    ['virtio-scsi-pci', 'qemu', 'bios', 32, 1],
+    [undefined, 'uml', 'uefi', 32, 1],
+  ]);
+});

@@ -30,6 +30,13 @@ test('a disk with Windows gets into the plan only by its whole serial number', (
   });
 });
 
+test('a used disk does not get in under another name', () => {
+  assert.throws(
+    () => machineFromReport(having(windows, blank), '', { data: ['/dev/disk/by-id/nvme-OFFICE0-n1'] }),
+    /has no disk \/dev\/disk\/by-id/,
+  );
+});
+
 test('beside an empty disk, a used one is left alone unless it is confirmed', () => {
   assert.deepEqual(machineFromReport(having(windows, blank)), { mac, disk: blank.path, data: ['system'] });
   assert.deepEqual(machineFromReport(having(windows, blank), ' OFFICE0-n1 ').data, [blank.path]);

@@ -66,6 +66,15 @@ export function machineFromReport(report: MachineReport, erase = '', given: Fiel
   const kept = report.disks.filter(one => !one.empty && !confirmed.includes(one));
   const isNamed = ({ path }: Disk) => path === given.disk || given.data?.includes(path);
   if (kept.some(isNamed)) throw unconfirmed(kept.filter(isNamed));
+  // Another name, such as /dev/sda, might lead to a disk that isn't empty.
+  const unknown = [given.disk, ...(given.data ?? [])].find(
+    name => name?.startsWith('/') && !report.disks.some(({ path }) => path === name),
+  );
+  if (unknown)
+    throw refusal(
+      `the report has no disk ${unknown}`,
+      `use one of its names: ${report.disks.map(({ path }) => path).join(', ')}`,
+    );
   if (given.disk && !given.data)
     throw refusal(
       'the machine has a system disk of your choice, but no data disks',

@@ -15,6 +15,16 @@ test("Ceph's partition begins where installed machines have it", () => {
   assert.deepEqual(starts, ['none', ...[20, 55, 380].map(gib => String(gib * 2 ** 21))]);
 });
 
+test("an installation that was cut short still protects Ceph's partition", () => {
+  const spared = (marked: string) =>
+    bash(`machine=n1 disk=$(mktemp); trap 'rm "$disk"' EXIT
+      blockdev() { echo 8; }; root_ca() { :; }; partition_of() { :; }
+      write_mark "$disk" "${marked}"; has_mark "$disk"
+      for start in '' 2048 4096; do spares_osd "$disk" "$start" && echo yes || echo no; done`).split('\n');
+  assert.deepEqual(spared('2048'), ['no', 'yes', 'no']);
+  assert.deepEqual(spared(''), ['yes', 'yes', 'yes']);
+});
+
 test('a wait says what it is for, and ends', () => {
   const clock = 'unset SECONDS; SECONDS=0; say() { echo "$*"; }; sleep() { SECONDS=$((SECONDS + 1)); };';
   assert.equal(

@@ -71,17 +71,20 @@ osd_start() {
 
 # Whether the disk has no partition of Ceph, or one that begins at this sector.
 spares_osd() {
-  local part
+  local part start
   part=$(partition_of "$1" osd)
-  [[ -z $part || $(<"/sys/class/block/${part##*/}/start") == "$2" ]]
+  if [[ -n $part ]]; then start=$(<"/sys/class/block/${part##*/}/start"); else start=$(marked_osd "$1"); fi
+  [[ -z $start || $start == "$2" ]]
 }
 
-# An installation that is cut short leaves no partition table. This line in the last sector tells the next one whose etcd
-# lies on the disk; the copy of the new partition table takes its place.
+# An installation that is cut short leaves no partition table. Two lines in the last sector tell the next one whose etcd
+# lies on the disk, and where Ceph's partition begins; the copy of the new partition table takes their place.
 last_sector() { echo $(($(blockdev --getsz "$1") - 1)); }
 own_mark() { echo "kfs-install keeps $machine $(root_ca | sha256sum | cut -d' ' -f1)"; }
-has_mark() { [[ $(dd if="$1" bs=512 skip="$(last_sector "$1")" status=none | tr -d '\0') == "$(own_mark)" ]]; }
-write_mark() { own_mark | dd of="$1" bs=512 seek="$(last_sector "$1")" conv=notrunc,fsync status=none; }
+read_mark() { dd if="$1" bs=512 skip="$(last_sector "$1")" status=none | tr -d '\0'; }
+has_mark() { [[ $(read_mark "$1" | sed -n 1p) == "$(own_mark)" ]]; }
+marked_osd() { if has_mark "$1"; then read_mark "$1" | sed -n 2p; fi; }
+write_mark() { dd of="$1" bs=512 seek="$(last_sector "$1")" conv=notrunc,fsync status=none <<<"$(own_mark && echo "$2")"; }
 
 # Takes every signature away, so that nothing of what was there is found again.
 forget_disk() {

@@ -188,7 +188,7 @@ fi
 state="nothing boots from $disk"
 say "clearing the first $mib MiB of $disk"
 dd if=/dev/zero of="$disk" bs=512 seek=$(($(blockdev --getsz "$disk") - 33)) count=33 conv=notrunc,fsync status=none
-if [[ $keep == yes ]]; then write_mark "$disk"; else dd if=/dev/zero of="$disk" bs=1M seek="$mib" count=1 status=none; fi
+if [[ $keep == yes ]]; then write_mark "$disk" "$osd"; else dd if=/dev/zero of="$disk" bs=1M seek="$mib" count=1 status=none; fi
 
 # The connection may break, as when the machine that serves the image fails and another one takes over.
 for _ in $(seq 20); do

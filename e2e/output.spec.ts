@@ -34,7 +34,15 @@ test('an answer that is typed after Run reaches the program, and Enter stops not
   await page.goto(runner.at('/basics/trouble/'));
   await runButton(page, 'asks').click();
   await expect(outputOf(page, 'asks')).toContainText('your name:');
+  // Tab must pass by from the very moment at which the terminal gives the keyboard back.
+  const panel = page.locator('kfs-step[data-step="asks"] .kfs-live');
+  await panel.evaluate(element =>
+    element.addEventListener('focus', () => {
+      element.dataset.tab ??= String(element.querySelector('textarea')?.tabIndex);
+    }),
+  );
   await page.keyboard.type('Ada Lovelace\n');
+  await expect(panel).toHaveAttribute('data-tab', '-1');
   await expect(outputOf(page, 'asks')).toContainText('welcome, Ada Lovelace');
   await expect(rowOf(page, 'asks')).toContainText('proven');
   // It has ended: one Enter too many presses nothing, and the keyboard is free to go on.

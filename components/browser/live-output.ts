@@ -108,6 +108,7 @@ export class LiveOutput {
   #ended(screen: Screen): void {
     this.#live = false;
     // A terminal keeps every key to itself, also when nobody reads them.
+    screen.closeInput();
     if (this.element.contains(document.activeElement)) this.element.focus({ preventScroll: true });
     screen.terminal.write('', () => {
       if (screen !== this.#screen) return;

@@ -12,7 +12,9 @@ export interface Screen {
   readonly terminal: Terminal;
   /** Columns and rows to what the panel holds, where it can be measured; returns them. */
   fit(): Size;
-  /** Nothing is drawn any more: no cursor, no keys, and no more rows than are in use, at any width. Returns those. */
+  /** It takes no more keys, and Tab passes by. */
+  closeInput(): void;
+  /** Nothing is drawn any more: no cursor, and no more rows than are in use, at any width. Returns those. */
   settle(): number;
   dispose(): void;
 }
@@ -70,10 +72,12 @@ export async function openScreen(holder: HTMLElement, options: ScreenOptions): P
       }
       return { columns: terminal.cols, rows: terminal.rows };
     },
-    settle: () => {
-      settled = true;
+    closeInput: () => {
       terminal.options.disableStdin = true;
       readOnly(terminal);
+    },
+    settle: () => {
+      settled = true;
       terminal.write('\x1b[?25l');
       return cut(terminal, options.rows);
     },

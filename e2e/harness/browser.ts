@@ -1,5 +1,6 @@
 /** End-to-end tests in a real Chromium, by Playwright. */
 import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { z } from 'zod';
 import { readJson } from '../../base/json-file.ts';
 import { runOffline } from './offline.ts';
@@ -7,13 +8,15 @@ import { CHROMIUM, NAMESPACES, SSH } from './packages.ts';
 import { NOTHING, type Suite, tool, withFailures } from './suite.ts';
 import { testFiles } from './unit.ts';
 
+const errorSchema = z.object({ message: z.string(), location: z.object({ line: z.number() }).optional() });
+const testSchema = z.object({
+  status: z.string(),
+  results: z.array(z.object({ errors: z.array(errorSchema) })),
+});
+
 /** The part of Playwright's JSON report that we read. */
 const groupSchema = z.object({
-  specs: z
-    .array(
-      z.object({ file: z.string(), title: z.string(), tests: z.array(z.object({ status: z.string() })) }),
-    )
-    .optional(),
+  specs: z.array(z.object({ file: z.string(), title: z.string(), tests: z.array(testSchema) })).optional(),
   get suites() {
     return z.array(groupSchema).optional();
   },
@@ -24,6 +27,14 @@ const specsIn = ({ specs = [], suites = [] }: Group): NonNullable<Group['specs']
   ...specs,
   ...suites.flatMap(specsIn),
 ];
+
+function causeOf({ status, results }: z.infer<typeof testSchema>): string {
+  if (status === 'skipped') return "didn't run";
+  const error = results[0]?.errors[0];
+  if (!error) return 'failed';
+  const said = stripVTControlCharacters(error.message).replace(/\s+/g, ' ').slice(0, 300);
+  return error.location ? `line ${error.location.line}: ${said}` : said;
+}
 
 const filesWith = (filter = ''): string[] =>
   testFiles(['e2e/*.spec.ts']).filter(file => file.includes(filter));
@@ -50,10 +61,7 @@ export const browserSuite: Suite = {
     const specs = specsIn(readJson(report, groupSchema, 'run `kfs test browser` again') ?? {});
     const failures = specs
       .filter(({ tests }) => tests.some(test => test.status !== 'expected'))
-      .map(
-        ({ file, title, tests }) =>
-          `e2e/${file}: ${title}: ${tests[0]?.status === 'skipped' ? "didn't run" : 'failed'}`,
-      );
+      .map(({ file, title, tests }) => `e2e/${file}: ${title}: ${causeOf(tests[0]!)}`);
     const passed = specs.length - failures.length;
     if (status !== 0 && failures.length === 0) failures.push(`Playwright ended with status ${status}`);
     return withFailures({ ...NOTHING, passed }, [...failures, ...strays]);

@@ -164,11 +164,13 @@ export class Lab {
 
   /** Pulls a machine's network cable out, or plugs it in. A `blocked` port has a carrier, but forwards nothing. */
   async cable(name: string, plugged: boolean, blocked = false): Promise<void> {
-    await ask(this.paths.socket, { type: 'cable', name, plugged, blocked });
+    const status = await ask(this.paths.socket, { type: 'cable', name, plugged, blocked });
+    if (blocked && !status?.machines.find(machine => machine.name === name)?.blocked) throw olderKeeper();
   }
 
   async router(on: boolean): Promise<void> {
-    await ask(this.paths.socket, { type: 'router', on });
+    const status = await ask(this.paths.socket, { type: 'router', on });
+    if (!on && !status?.routerOff) throw olderKeeper();
   }
 
   /**
@@ -415,3 +417,8 @@ function withOthers(plan: LabPlan, other: LabPlan): LabPlan {
 
 /** True when a lab was brought up in this folder before. */
 export const labExists = (dir: string): boolean => existsSync(labPaths(dir).spec);
+
+const olderKeeper = (): KfsError =>
+  new KfsError('lab-failed', "an earlier edition has started this lab, and can't do that", {
+    next: 'start the lab again: kfs lab down && kfs lab up',
+  });

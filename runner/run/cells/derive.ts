@@ -203,9 +203,7 @@ export class Cells {
     const version = latest(this.folded(ref));
     if (!step || !version) return undefined;
     if (
-      differ === differing
-        ? !this.#isSame(version.digest, step.digest)
-        : this.#doesOther(step, version.digest)
+      differ === differing ? !this.isSame(version.digest, step.digest) : this.#doesOther(step, version.digest)
     )
       return this.#whatChanged(step, version.digest);
     const now = this.#sources.inputs(step, ref.subject);
@@ -264,13 +262,14 @@ export class Cells {
     );
   }
 
-  #isSame(before: string, now: string): boolean {
+  /** Whether a proof of the first digest holds for the second. */
+  isSame(before: string, now: string): boolean {
     return before === now || this.#sources.book.manifest.equivalent?.[before] === now;
   }
 
   /** Whether a step with one digest does something else than with the other, and is not only proven otherwise. */
   #doesOther(step: Step, before: string, now = step.digest): boolean {
-    if (this.#isSame(before, now)) return false;
+    if (this.isSame(before, now)) return false;
     const [old, other] = [before, now].map(digest =>
       digest === step.digest ? step : this.#sources.text?.(digest),
     );

@@ -37,7 +37,8 @@ export function joining(
     names.length > 0 && reached.has(step.id) && !before.subjects(step.id).includes(subject);
   const isMissingReserve: Rule = (step, ref) => reserves.includes(step.id) && !latest(cells.folded(ref));
   const listsOtherMachines: Rule = (step, ref) => {
-    if (step.kind === 'event' || latest(cells.folded(ref))?.digest !== step.digest) return false;
+    if (step.kind === 'event' || !cells.isSame(latest(cells.folded(ref))?.digest ?? '', step.digest))
+      return false;
     const changed = changedVariables(cells, step, ref);
     return changed.length > 0 && changed.every(followsMachines);
   };

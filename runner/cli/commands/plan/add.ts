@@ -40,7 +40,8 @@ export function registerAdd(parent: Command): void {
       else
         for (const { name, address, roles } of joining)
           process.stdout.write(`added ${name}, ${address}: ${roles.join(', ')}\n`);
-      if (!json && words.some(word => /report\s*=/i.test(word)))
+      const sharesDisk = joining.some(({ data }) => data?.includes('system'));
+      if (!json && (sharesDisk || words.some(word => /report\s*=/i.test(word))))
         process.stdout.write(joining.map(disksInWords).join(''));
       const advice = singleMemberAdvice(loadPlan(paths.plan));
       if (advice) process.stderr.write(`${advice}\n`);

@@ -20,22 +20,11 @@ hooks:
   volumes: storage-provisioner
   reserves: scale-blocklist
 # The steps that a command runs, in this order. One that isn't marked `asked` runs again wherever it has run before.
+# Upgrades and the restore of everything have their stages in runner/cluster/.
 procedures:
   restore-etcd:
     [restore-etcd-needed, restore-api-stop, restore-etcd-stop, restore-etcd-choose, restore-etcd-members,
      restore-etcd-start, restore-api-start, restore-kubelets, restore-ready]
-  rebuild-begin: [restore-blank, renew-issue]
-  rebuild:
-    [restore-pods-stop, restore-volumes, restore-api-stop, restore-etcd-stop, restore-etcd-choose,
-     restore-etcd-members, restore-etcd-start, restore-api-start, restore-nodes, node-planned, restore-kubelets,
-     restore-ready]
-  # With `--new-keys`, these take the place of the two above.
-  rekey-begin: [restore-blank, theft-forget]
-  rekey:
-    [restore-pods-stop, restore-volumes, restore-api-stop, restore-etcd-stop, restore-etcd-choose,
-     restore-etcd-members, restore-etcd-start, theft-read-secrets, restore-api-start, theft-objects, restore-nodes,
-     node-planned, restore-kubelets, restore-ready, node-metrics, theft-write-secrets, control-keys, theft-old-key]
-  rekey-backups: [theft-passphrase, backup-secrets, backup-access]
   replace-login-key:
     [theft-login-create, theft-login-add, theft-login-switch, theft-login-only, os-reader-key, os-config, backup-keys]
   renew:
@@ -43,17 +32,6 @@ procedures:
      node-metrics, apps-certificate, apps-certificate-status, renew-in-use, backup-keys]
   replace-disk: [disk-forget, ceph-osd-former, ceph-osd, ceph-osd-key, disk-copies]
   shutdown: [shutdown-all]
-  # `kfs upgrade` puts these around the stale steps. Those of `upgrade-down` go first when Kubernetes gets older.
-  upgrade: [upgrade-software, upgrade-well, upgrade-apis, upgrade-snapshot]
-  upgrade-back: [upgrade-software]
-  upgrade-down: [node-proxy, control-programs, upgrade-managers-back]
-  upgrade-address: [upgrade-address]
-  upgrade-drain: [upgrade-drain]
-  upgrade-uncordon: [upgrade-uncordon]
-  upgrade-os: [upgrade-os-boot, upgrade-os-copy, upgrade-os-program, upgrade-os-command]
-  upgrade-os-well: [upgrade-well]
-  upgrade-os-write: [upgrade-os-write, upgrade-drain, upgrade-os-try]
-  upgrade-os-back: [upgrade-os-back, upgrade-drain, upgrade-os-try]
 # The ways through the book. With `has`, a route leaves out all drills, and the lessons of pages that aren't in `lessons`.
 # Its time is the sum of its pages' times, or `allow`. The lab runs a route with `lab` by itself, without read-only steps.
 routes:

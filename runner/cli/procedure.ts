@@ -4,7 +4,7 @@ import { KfsError } from '../../base/errors.ts';
 import { findStep } from '../book/order.ts';
 import { openOrAttach } from '../cluster/open.ts';
 import { ProcedureProgress } from '../cluster/procedure/progress.ts';
-import { cellsLeft, type Operator, runProcedure } from '../cluster/procedure/run.ts';
+import { cellsLeft, type Operator, runProcedure, stepsOf } from '../cluster/procedure/run.ts';
 import type { StagedCell } from '../cluster/procedure/stages.ts';
 import { assertHere } from '../journal/handover.ts';
 import { loadPlan } from '../plan/load.ts';
@@ -115,9 +115,10 @@ export async function runCommand(
 ): Promise<void> {
   await operate(context, flags, async operator => {
     const progress = new ProcedureProgress(context.paths, name).begin(about);
-    if (flags.dryRun) return printCells(context, cellsLeft(operator, progress, only));
+    const steps = stepsOf(operator, name);
+    if (flags.dryRun) return printCells(context, cellsLeft(operator, steps, progress, only));
     await prepare?.();
-    assertFinished(await runProcedure(operator, progress, only), what);
+    assertFinished(await runProcedure(operator, steps, progress, only), what);
     progress.finish();
     verify?.();
     printLine(context, { procedure: name, done: true }, done);

@@ -12,13 +12,11 @@ const noteSchema = z.object({ about: z.string(), at: z.number(), done: z.array(z
 const LONGEST_PAUSE_MS = 24 * 60 * 60_000;
 
 export class ProcedureProgress {
-  readonly name: string;
   readonly #folder: string;
   readonly #file: string;
   #note: z.infer<typeof noteSchema> | undefined;
 
   constructor({ procedures }: StatePaths, name: string) {
-    this.name = name;
     this.#folder = procedures;
     this.#file = join(procedures, `${name}.json`);
     this.#note = readJson(this.#file, noteSchema, 'delete the file, so that the command starts over');

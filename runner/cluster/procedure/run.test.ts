@@ -14,7 +14,7 @@ import { Simulation } from '../../run/testing/simulation.ts';
 import { CHECKOUT, statePaths } from '../../state.ts';
 import { stepsThatDeliver } from '../renew.ts';
 import { ProcedureProgress } from './progress.ts';
-import { runProcedure, unsaved } from './run.ts';
+import { runProcedure, stepsOf, unsaved } from './run.ts';
 import { operatorOf } from './testing/operator.ts';
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
@@ -47,7 +47,7 @@ test("the lab saves a chapter's end, unless such a step has changed the cluster"
 for (const name of ['restore-etcd', 'renew', 'replace-disk', 'shutdown']) {
   test(`the engine accepts each step of ${name}, in the order of the list`, async () => {
     const operator = operatorOf(finished.under(three));
-    assert.equal(await runProcedure(operator, unsaved(name)), undefined);
+    assert.equal(await runProcedure(operator, stepsOf(operator, name), unsaved()), undefined);
     assert.deepEqual(
       [...new Set(operator.asked.map(cell => cell.split(' ')[0]))],
       manifest.procedures![name]!.filter(id => id !== 'backup-keys'),
@@ -63,13 +63,13 @@ test('a run that Ctrl-C left before its start is made up for in the same command
     operator.run = run;
     return { results: [left], stopped: false };
   };
-  assert.equal(await runProcedure(operator, unsaved('shutdown')), undefined);
+  assert.equal(await runProcedure(operator, stepsOf(operator, 'shutdown'), unsaved()), undefined);
   assert.deepEqual(operator.asked, ['shutdown-all workstation']);
 });
 
 test('a new disk in one machine runs nothing for the others', async () => {
   const operator = operatorOf(finished.under(three));
-  await runProcedure(operator, unsaved('replace-disk'), 'n2');
+  await runProcedure(operator, stepsOf(operator, 'replace-disk'), unsaved(), 'n2');
   assert.deepEqual(new Set(operator.asked.map(cell => cell.split(' ')[1])), new Set(['n2', 'workstation']));
 });
 
@@ -85,7 +85,7 @@ test("a renewal has every step that delivers a certificate, but none that the re
   const early = new Simulation(manifest, three);
   await early.run({ what: [], to: 'etcd-client' });
   const operator = operatorOf(early);
-  assert.equal(await runProcedure(operator, unsaved('renew')), undefined);
+  assert.equal(await runProcedure(operator, stepsOf(operator, 'renew'), unsaved()), undefined);
   assert.ok(operator.asked.includes('etcd-keys n1'));
   assert.ok(!operator.asked.includes('control-keys n1'));
 });

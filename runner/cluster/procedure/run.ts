@@ -1,4 +1,4 @@
-/** Runs one of the book's `procedures`: its steps in the order of the list, each once. */
+/** Runs a procedure: its steps in the order of the list, each once. */
 import { KfsError } from '../../../base/errors.ts';
 import { directNeeds, stepById } from '../../book/order.ts';
 import { isGood, type RunMode } from '../../events.ts';
@@ -16,24 +16,18 @@ export interface Operator {
   announce?(title: string): void;
 }
 
-export type DoneKeys = Pick<ProcedureProgress, 'name' | 'has' | 'add'>;
+export type DoneKeys = Pick<ProcedureProgress, 'has' | 'add'>;
 
 /** For a procedure whose steps all run again after an interruption. */
-export function unsaved(name: string): DoneKeys {
+export function unsaved(): DoneKeys {
   const done = new Set<string>();
   const add = (...keys: string[]) => {
     for (const key of keys) done.add(key);
   };
-  return { name, has: key => done.has(key), add };
+  return { has: key => done.has(key), add };
 }
 
-/** For a procedure that is a part of a longer one, and shares its notes. */
-export const partOf = (progress: DoneKeys, name: string): DoneKeys => ({
-  name,
-  has: key => progress.has(key),
-  add: (...keys) => progress.add(...keys),
-});
-
+/** Of one of the book's `procedures`. */
 export function stepsOf({ runner }: Pick<Operator, 'runner'>, name: string): string[] {
   const ids = runner.manifest().procedures?.[name];
   if (ids) return ids;
@@ -43,25 +37,33 @@ export function stepsOf({ runner }: Pick<Operator, 'runner'>, name: string): str
 }
 
 /** An ordinary step is only repeated, so it's left out where the reader hasn't come that far. */
-export function cellsLeft(operator: Pick<Operator, 'runner'>, progress: DoneKeys, only?: string): CellRef[] {
+export function cellsLeft(
+  operator: Pick<Operator, 'runner'>,
+  steps: string[],
+  progress: DoneKeys,
+  only?: string,
+): CellRef[] {
   const { runner } = operator;
   const cells = runner.cells();
-  return stepsOf(operator, progress.name).flatMap(id =>
-    cells
-      .filter(({ step, subject }) => step === id && (!only || [only, 'workstation'].includes(subject)))
-      .filter(({ status }) => stepById(runner.manifest(), id).asked || status !== 'todo')
-      .map(({ step, subject }) => ({ step, subject }))
-      .filter(cell => !progress.has(keyOf(cell))),
-  );
+  return steps
+    .map(id => stepById(runner.manifest(), id))
+    .flatMap(({ id, asked }) =>
+      cells
+        .filter(({ step, subject }) => step === id && (!only || [only, 'workstation'].includes(subject)))
+        .filter(({ status }) => asked || status !== 'todo')
+        .map(({ step, subject }) => ({ step, subject }))
+        .filter(cell => !progress.has(keyOf(cell))),
+    );
 }
 
 /** With `only`, the other machines are left alone. Resolves with undefined when all steps are done. */
 export async function runProcedure(
   operator: Operator,
+  steps: string[],
   progress: DoneKeys,
   only?: string,
 ): Promise<Obstacle | undefined> {
-  for (const [id, cells] of Map.groupBy(cellsLeft(operator, progress, only), ({ step }) => step)) {
+  for (const [id, cells] of Map.groupBy(cellsLeft(operator, steps, progress, only), ({ step }) => step)) {
     const proven = await proveNeeds(operator, id);
     if (proven?.stopped) return obstacleIn(proven);
     const round = await runSteps(operator, { what: [id], cells }, 'force');

@@ -16,9 +16,14 @@ export interface Stage {
   run(): Promise<Obstacle | undefined>;
 }
 
-export const procedureStage = (operator: Operator, progress: DoneKeys, only?: string): Stage => ({
-  cells: () => cellsLeft(operator, progress, only),
-  run: () => runProcedure(operator, progress, only),
+export const procedureStage = (
+  operator: Operator,
+  steps: string[],
+  progress: DoneKeys,
+  only?: string,
+): Stage => ({
+  cells: () => cellsLeft(operator, steps, progress, only),
+  run: () => runProcedure(operator, steps, progress, only),
 });
 
 /** A cell whose check passes is left as it is. */

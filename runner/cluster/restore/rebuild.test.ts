@@ -8,7 +8,7 @@ import { Simulation } from '../../run/testing/simulation.ts';
 import { CHECKOUT } from '../../state.ts';
 import { unsaved } from '../procedure/run.ts';
 import { operatorOf } from '../procedure/testing/operator.ts';
-import { FILL, hasUsedOldKeys, rebuild as stageOf } from './rebuild.ts';
+import { fillSteps, hasUsedOldKeys, rebuild as stageOf } from './rebuild.ts';
 
 const rebuild = (...given: Parameters<typeof stageOf>) => stageOf(...given).run();
 
@@ -26,7 +26,7 @@ const stepsIn = (cells: string[]) => cells.map(cell => cell.split(' ')[0]!);
 for (const plan of [planOf(ALL), planOf(ALL, ALL, ALL, ['node'])]) {
   test(`${plan.machines.length} blank machines get data before pods, and backups last`, async () => {
     const cluster = new Simulation(manifest, plan);
-    const progress = unsaved(FILL);
+    const progress = unsaved();
     const operator = operatorOf(cluster);
     assert.equal(await rebuild(operator, progress), undefined);
     assert.deepEqual(cluster.refusals, []);
@@ -48,7 +48,7 @@ for (const plan of [planOf(ALL), planOf(ALL, ALL, ALL, ['node'])]) {
 test('the machines get what the front door needs of them, after the data, and no application is touched', async () => {
   const applications = { door: '10.0.0.210', addresses: '10.0.0.211-10.0.0.219', sites: [] };
   const operator = operatorOf(new Simulation(manifest, { ...planOf(ALL, ALL, ALL), applications }));
-  assert.equal(await rebuild(operator, unsaved(FILL)), undefined);
+  assert.equal(await rebuild(operator, unsaved()), undefined);
   const later = operator.asked.slice(operator.asked.findLastIndex(cell => cell.startsWith('restore-ready')));
   for (const id of ['apps-speakers-firewall', 'apps-certificate-status', 'apps-names'])
     for (const name of ['n1', 'n2', 'n3']) assert.ok(later.includes(`${id} ${name}`), `${id} ${name}`);
@@ -60,7 +60,7 @@ test('the machines get what the front door needs of them, after the data, and no
 
 test('a rehearsal starts no timer for backups or alerts', async () => {
   const operator = operatorOf(new Simulation(manifest, planOf(ALL)));
-  assert.equal(await rebuild(operator, unsaved(FILL), { rehearsal: true }), undefined);
+  assert.equal(await rebuild(operator, unsaved(), { rehearsal: true }), undefined);
   const ran = stepsIn(operator.asked);
   assert.ok(ran.includes('restore-ready'));
   assert.deepEqual(
@@ -70,9 +70,9 @@ test('a rehearsal starts no timer for backups or alerts', async () => {
 });
 
 test('after a failure at any step of the restore, the next call goes on there, and repeats nothing', async () => {
-  const progress = unsaved(FILL);
+  const progress = unsaved();
   const operator = operatorOf(new Simulation(manifest, planOf(ALL)));
-  for (const id of manifest.procedures![FILL]!.filter(one => one.startsWith('restore-'))) {
+  for (const id of fillSteps().filter(one => one.startsWith('restore-'))) {
     operator.failing = id;
     assert.equal((await rebuild(operator, progress))?.cell?.step, id);
   }
@@ -84,7 +84,7 @@ test('after a failure at any step of the restore, the next call goes on there, a
 
 test("afterwards, the examples and the keys' first backup are skipped, and a machine can join", async () => {
   const cluster = new Simulation(manifest, planOf(ALL, ALL, ALL));
-  await rebuild(operatorOf(cluster), unsaved(FILL));
+  await rebuild(operatorOf(cluster), unsaved());
   for (const step of ['proof-shop', 'trust-restore-drill'])
     assert.equal(cluster.core.cells().cell({ step, subject: 'workstation' })?.status, 'skipped');
   const grown = cluster.under(planOf(ALL, ALL, ALL, ['storage', 'node']));
@@ -94,7 +94,7 @@ test("afterwards, the examples and the keys' first backup are skipped, and a mac
 
 test('with new keys, the root is put away, and no backup is taken before the target has changed', async () => {
   const cluster = new Simulation(manifest, planOf(ALL, ALL, ALL));
-  const [operator, progress] = [operatorOf(cluster), unsaved(FILL)];
+  const [operator, progress] = [operatorOf(cluster), unsaved()];
   const changeTarget = async () => void operator.asked.push('target');
   assert.equal(await rebuild(operator, progress, { changeTarget }), undefined);
   assert.deepEqual([cluster.refusals, hasUsedOldKeys(operator, progress)], [[], false]);
@@ -118,9 +118,4 @@ test('with new keys, the root is put away, and no backup is taken before the tar
     ...['theft-passphrase', 'backup-repository', 'backup-timer'],
   ];
   assert.deepEqual([...new Set(stepsIn(operator.asked).filter(id => order.includes(id)))], order);
-  const { rekey, [FILL]: usual } = manifest.procedures!;
-  assert.deepEqual(
-    rekey!.filter(id => usual!.includes(id)),
-    usual,
-  );
 });

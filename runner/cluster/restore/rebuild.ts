@@ -4,7 +4,7 @@ import { findStep, stepById } from '../../book/order.ts';
 import { isComplete } from '../../events.ts';
 import type { CellRef } from '../../run/cells/subjects.ts';
 import { inRounds } from '../../run/series/rounds.ts';
-import { cellsLeft, type DoneKeys, type Operator, partOf, runSteps, stepsOf } from '../procedure/run.ts';
+import { cellsLeft, type DoneKeys, type Operator, runSteps } from '../procedure/run.ts';
 import { action, inOrder, procedureStage, type Stage, titled } from '../procedure/stages.ts';
 
 /** The name under which a restore notes its progress. */
@@ -12,6 +12,18 @@ export const FILL = 'rebuild';
 
 /** Once the data is back, the installation's steps must not run again: they could undo the reader's own changes. */
 const INSTALLED = 'installed';
+
+const AFTER_THE_DATA = 'living-with-it';
+const BEGIN = ['restore-blank', 'renew-issue'];
+
+/** The steps that bring the data back. */
+export const fillSteps = (newKeys = false): string[] => [
+  ...['restore-pods-stop', 'restore-volumes', 'restore-api-stop'],
+  ...['restore-etcd-stop', 'restore-etcd-choose', 'restore-etcd-members', 'restore-etcd-start'],
+  ...(newKeys ? ['theft-read-secrets', 'restore-api-start', 'theft-objects'] : ['restore-api-start']),
+  ...['restore-nodes', 'node-planned', 'restore-kubelets', 'restore-ready'],
+  ...(newKeys ? ['node-metrics', 'theft-write-secrets', 'control-keys', 'theft-old-key'] : []),
+];
 
 export interface RebuildOptions {
   /** A rehearsal takes no backups, and sends no alerts. */
@@ -24,7 +36,7 @@ export interface RebuildOptions {
 export function rebuild(operator: Operator, progress: DoneKeys, options: RebuildOptions = {}): Stage {
   const { changeTarget } = options;
   const { before, access, after } = phasesOf(operator, options);
-  const procedure = (name: string) => procedureStage(operator, partOf(progress, name));
+  const procedure = (steps: string[]) => procedureStage(operator, steps, progress);
   const install = (steps: Step[]): Stage => ({
     cells: () => openCells(operator, steps),
     run: () =>
@@ -34,25 +46,34 @@ export function rebuild(operator: Operator, progress: DoneKeys, options: Rebuild
         cells => runSteps(operator, { what: [], cells }, 'run'),
       ),
   });
-  const name = changeTarget ? 'rekey' : FILL;
   const stage = titled.bind(undefined, operator);
   const emptyCluster = [
-    stage('Make sure that the old cluster is gone', procedure(`${name}-begin`)),
+    stage(
+      'Make sure that the old cluster is gone',
+      procedure(changeTarget ? ['restore-blank', 'theft-forget'] : BEGIN),
+    ),
     stage('Build an empty cluster', install(before)),
     action(() => progress.add(INSTALLED)),
   ];
   return inOrder(
     ...(progress.has(INSTALLED) ? [] : emptyCluster),
-    stage('Bring the volumes and etcd back', procedure(name)),
+    stage('Bring the volumes and etcd back', procedure(fillSteps(changeTarget !== undefined))),
     ...(changeTarget
-      ? [stage('Create a new repository', action(changeTarget), procedure('rekey-backups'), install(access))]
+      ? [
+          stage(
+            'Create a new repository',
+            action(changeTarget),
+            procedure(['theft-passphrase', 'backup-secrets', 'backup-access']),
+            install(access),
+          ),
+        ]
       : []),
     stage('Switch backups and alerts on', install(after)),
   );
 }
 
 export const hasUsedOldKeys = (operator: Operator, progress: DoneKeys): boolean =>
-  cellsLeft(operator, partOf(progress, `${FILL}-begin`)).length === 0;
+  cellsLeft(operator, BEGIN, progress).length === 0;
 
 /**
  * The part with the backups comes after the data, so that nothing saves the empty cluster. Only the steps that give
@@ -60,12 +81,11 @@ export const hasUsedOldKeys = (operator: Operator, progress: DoneKeys): boolean 
  */
 function phasesOf(operator: Operator, { rehearsal, changeTarget }: RebuildOptions) {
   const manifest = operator.runner.manifest();
-  const own = stepsOf(operator, FILL)
+  const own = fillSteps()
     .map(id => stepById(manifest, id))
     .filter(({ asked }) => asked);
   const needed = neededBy(manifest, own);
-  const bookPart = ({ chapter }: Step) => manifest.chapters.find(({ slug }) => slug === chapter)?.part;
-  const isLater = (step: Step) => bookPart(step) === bookPart(own[0]!) && !needed.has(step);
+  const isLater = (step: Step) => step.chapter.startsWith(`${AFTER_THE_DATA}/`) && !needed.has(step);
   const sealed = changeTarget ? undefined : findStep(manifest, manifest.hooks.seal ?? '')?.page;
   const steps = manifest.steps.filter(step => isRequired(manifest, step) && step.page !== sealed);
   return {

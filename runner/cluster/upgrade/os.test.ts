@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { unsaved } from '../procedure/run.ts';
 import { operatorOf } from '../procedure/testing/operator.ts';
 import { imageToLeave, upgradeOs } from './os.ts';
 import { among, builtWith, onAll, planOf } from './testing/cluster.ts';
@@ -14,7 +15,7 @@ function attempt(digests: string[], back = false, now = digests) {
   const operator = operatorOf(built.under(planOf()));
   const look = async (name: string) => rootsOf(now).find(({ machine }) => machine === name)!;
   const image = { digest: 'new', packages: new Map() };
-  return { operator, stage: upgradeOs(operator, { image, roots: rootsOf(digests), back, look }) };
+  return { operator, stage: upgradeOs(operator, unsaved(), { image, roots: rootsOf(digests), back, look }) };
 }
 
 test('one machine after the other tries the image, and all must be well before each', async () => {

@@ -1,6 +1,7 @@
 /** The order in which the machines try a new operating system. */
 import { stepById } from '../../book/order.ts';
-import { type Operator, stepsOf, unsaved } from '../procedure/run.ts';
+import type { CellRef } from '../../run/cells/subjects.ts';
+import { type DoneKeys, type Operator, stepsOf, unsaved } from '../procedure/run.ts';
 import {
   action,
   cellStage,
@@ -19,6 +20,8 @@ export interface OsUpgrade {
   look(machine: string): Promise<Root>;
   /** A machine has passed its trial. */
   kept?(): void;
+  /** The cells that keep copies of the mirror. With them, the upgrade ends with a renewal. */
+  copies?: CellRef[] | undefined;
 }
 
 /** The machines tell how far an interrupted upgrade has come. A note here could be wrong, because they decide alone. */
@@ -31,17 +34,26 @@ export function imageToLeave(roots: Root[], mirror: Image, last: string | undefi
   return running(mirror.digest) ? mirror : (running(last) ?? mirror);
 }
 
-export function upgradeOs(operator: Operator, upgrade: OsUpgrade): Stage {
-  const procedure = (name: string, machine?: string) => procedureStage(operator, unsaved(name), machine);
+const PROGRAMS = ['upgrade-os-boot', 'upgrade-os-copy', 'upgrade-os-program', 'upgrade-os-command'];
+
+export function upgradeOs(operator: Operator, progress: DoneKeys, upgrade: OsUpgrade): Stage {
+  const procedure = (steps: string[], machine?: string) =>
+    procedureStage(operator, steps, unsaved(), machine);
   const turn = (root: Root): Stage => {
     const { machine } = root;
-    const uncordon = () => procedure('upgrade-uncordon', machine);
+    const uncordon = () => procedure(['upgrade-uncordon'], machine);
     if (!isDue(root, upgrade)) return titled(operator, `Let ${machine} take pods`, uncordon());
     const trial = inOrder(
       needsOfPrograms(operator, machine),
-      procedure('upgrade-os', machine),
-      ...(upgrade.back ? [] : [procedure('upgrade-os-well')]),
-      orElse(procedure(upgrade.back ? 'upgrade-os-back' : 'upgrade-os-write', machine), uncordon()),
+      procedure(PROGRAMS, machine),
+      ...(upgrade.back ? [] : [procedure(['upgrade-well'])]),
+      orElse(
+        procedure(
+          [upgrade.back ? 'upgrade-os-back' : 'upgrade-os-write', 'upgrade-drain', 'upgrade-os-try'],
+          machine,
+        ),
+        uncordon(),
+      ),
       action(() => upgrade.kept?.()),
     );
     // A trial that an interrupted command began may have ended since the first look.
@@ -50,12 +62,19 @@ export function upgradeOs(operator: Operator, upgrade: OsUpgrade): Stage {
     return titled(operator, title, { cells: trial.cells, run }, uncordon());
   };
   const isLeft = (root: Root) => Number(isDue(root, upgrade));
-  return inOrder(...upgrade.roots.toSorted((one, other) => isLeft(one) - isLeft(other)).map(turn));
+  const renewal = procedureStage(operator, stepsOf(operator, 'renew'), progress);
+  return inOrder(
+    action(() => progress.add()),
+    ...upgrade.roots.toSorted((one, other) => isLeft(one) - isLeft(other)).map(turn),
+    ...(upgrade.copies
+      ? [titled(operator, 'Renew the certificates', cellStage(operator, upgrade.copies), renewal)]
+      : []),
+  );
 }
 
 /** The reader may not have come as far as these steps. */
 function needsOfPrograms(operator: Operator, subject: string): Stage {
-  const needs = stepsOf(operator, 'upgrade-os').flatMap(id => stepById(operator.runner.manifest(), id).needs);
+  const needs = PROGRAMS.flatMap(id => stepById(operator.runner.manifest(), id).needs);
   return cellStage(
     operator,
     needs.map(step => ({ step, subject })),

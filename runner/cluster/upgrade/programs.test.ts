@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Plan } from '../../plan/plan.ts';
 import { keyOf } from '../../run/cells/subjects.ts';
-import type { Simulation } from '../../run/testing/simulation.ts';
+import { Simulation } from '../../run/testing/simulation.ts';
 import { unsaved } from '../procedure/run.ts';
 import { operatorOf } from '../procedure/testing/operator.ts';
 import { upgradeAdvice } from './impact.ts';
@@ -20,13 +20,13 @@ const DRAIN = ['upgrade-drain', 'node-kubelet', 'upgrade-uncordon'];
 function attempt(
   before: Simulation,
   plan: Plan,
-  { back = false, last = undefined as LastUpgrade | undefined, progress = unsaved('upgrade') } = {},
+  { back = false, last = undefined as LastUpgrade | undefined, progress = unsaved() } = {},
 ) {
   const cluster = before.under(plan);
   const { book } = cluster.core;
   const changes = changesTo(plan.versions, mayBeRunning(installedVersions(book, cluster.core.cells()), last));
   const operator = operatorOf(cluster);
-  const upgrade = { changes, back, work: workOf(book, cluster.core.cells(), changes) };
+  const upgrade = { changes, back, work: workOf(book, cluster.core.cells(), changes, !back) };
   const stage = upgradePrograms(operator, progress, upgrade, () => operator.asked.push('noted'));
   return { cluster, operator, stage, last: begun(last, changes), progress };
 }
@@ -94,6 +94,22 @@ test('on the way back, no program is ever newer than the API servers, and an unw
   assert.deepEqual(among(operator.asked, 'upgrade-drain'), onAll('upgrade-drain'));
   assert.deepEqual(among(operator.asked, 'upgrade-well', 'upgrade-snapshot', 'renew-issue'), []);
   assert.deepEqual(stale(cluster), []);
+});
+
+test('a step that this edition has added runs, if the reader has passed its place', async () => {
+  const { manifest } = old.core.book;
+  const added = 'dhcp-own-address';
+  const ranAfter = async (to: string) => {
+    const cluster = new Simulation(manifest, today);
+    await cluster.run({
+      what: [],
+      to,
+      cells: cluster.core.book.cells().filter(({ step }) => step !== added),
+    });
+    return among(attempt(cluster, today).stage.cells().map(keyOf), added);
+  };
+  assert.deepEqual(await ranAfter('base-time-start'), onAll(added));
+  assert.deepEqual(await ranAfter('base-carrier'), []);
 });
 
 test('a patch drains nothing', async () => {

@@ -3,7 +3,7 @@ import type { Step } from '../../book/manifest.ts';
 import { stepById } from '../../book/order.ts';
 import type { Cell } from '../../events.ts';
 import { keyOf } from '../../run/cells/subjects.ts';
-import { type DoneKeys, type Operator, partOf, stepsOf, unsaved } from '../procedure/run.ts';
+import { type DoneKeys, type Operator, stepsOf, unsaved } from '../procedure/run.ts';
 import {
   action,
   cellStage,
@@ -14,7 +14,6 @@ import {
   titled,
 } from '../procedure/stages.ts';
 import { type Change, minorsUp } from './versions.ts';
-import { buildVariable } from './work.ts';
 
 export interface Upgrade {
   changes: Change[];
@@ -45,41 +44,39 @@ export function upgradePrograms(
     ? downFirst(operator, progress, upgrade, work)
     : { first: [], rest: work };
   const stage = titled.bind(undefined, operator);
-  const procedure = (name: string) => procedureStage(operator, partOf(progress, name));
+  const procedure = (...ids: string[]) => procedureStage(operator, ids, progress);
   return inOrder(
     stage('Prepare the workstation', cellStage(operator, preparations)),
     upgrade.back
-      ? stage('Find the former programs', procedure('upgrade-back'))
-      : stage('Test the cluster, and save etcd', procedure('upgrade')),
+      ? stage('Find the former programs', procedure('upgrade-software'))
+      : stage(
+          'Test the cluster, and save etcd',
+          procedure('upgrade-software', 'upgrade-well', 'upgrade-apis', 'upgrade-snapshot'),
+        ),
     action(beforeChange),
     stage('Take the nodes and the controllers back', ...first),
     stage('Install the programs, in turns', withPrecautions(operator, progress, upgrade, rest)),
     // An earlier attempt may have left a node drained whose kubelet has nothing to do now.
-    stage('Let all nodes take pods', procedureStage(operator, unsaved('upgrade-uncordon'))),
-    ...(upgrade.back ? [] : [stage('Renew the certificates', procedure('renew'))]),
+    stage('Let all nodes take pods', procedureStage(operator, ['upgrade-uncordon'], unsaved())),
+    ...(upgrade.back ? [] : [stage('Renew the certificates', procedure(...stepsOf(operator, 'renew')))]),
   );
 }
 
-/** No program may be newer than the API servers. An ordinary step of `upgrade-down` brings its chapter up to there. */
+/** No program may be newer than the API servers. Each of the two steps brings its chapter up to there. */
 function downFirst(operator: Operator, progress: DoneKeys, upgrade: Upgrade, work: Cell[]) {
   const manifest = operator.runner.manifest();
-  const listed = stepsOf(operator, 'upgrade-down').map(id => stepById(manifest, id));
+  const listed = ['node-proxy', 'control-programs'].map(id => stepById(manifest, id));
   const upTo = (last: Step) =>
     work.filter(cell => {
       const step = stepById(manifest, cell.step);
       const isAbove = manifest.steps.indexOf(step) <= manifest.steps.indexOf(last);
       return step.chapter === last.chapter && isAbove && cell.status !== 'done';
     });
-  const early = listed.filter(({ asked }) => !asked).map(upTo);
-  const isOrdinary = (key: string) => listed.some(({ id, asked }) => !asked && key.startsWith(`${id} `));
-  const onlyAsked = {
-    ...partOf(progress, 'upgrade-down'),
-    has: (key: string) => isOrdinary(key) || progress.has(key),
-  };
+  const early = listed.map(upTo);
   return {
     first: [
       ...early.map(cells => withPrecautions(operator, progress, upgrade, cells)),
-      procedureStage(operator, onlyAsked),
+      procedureStage(operator, ['upgrade-managers-back'], progress),
     ],
     rest: work.filter(cell => !early.flat().includes(cell)),
   };
@@ -87,7 +84,7 @@ function downFirst(operator: Operator, progress: DoneKeys, upgrade: Upgrade, wor
 
 /** The cells in order. Some restarts need something before or after them, for one machine at a time. */
 function withPrecautions(operator: Operator, progress: DoneKeys, upgrade: Upgrade, cells: Cell[]): Stage {
-  const procedure = (name: string, { subject }: Cell) => procedureStage(operator, unsaved(name), subject);
+  const procedure = (id: string, { subject }: Cell) => procedureStage(operator, [id], unsaved(), subject);
   const onEmptyNode = (cell: Cell): Stage => {
     const isDone = cell.status === 'done' && (upgrade.back || progress.has(keyOf(cell)));
     const drain = orElse(procedure('upgrade-drain', cell), procedure('upgrade-uncordon', cell));
@@ -104,9 +101,8 @@ function withPrecautions(operator: Operator, progress: DoneKeys, upgrade: Upgrad
       ...(cell.status === 'done' ? [] : [procedure('upgrade-address', cell)]),
       cellStage(operator, [cell]),
     );
-  const precautionFor = ({ restarts = [], variables }: Step) => {
-    if (restarts.includes('kubelet') && variables.includes(buildVariable('kubernetes')))
-      return drains(upgrade) ? onEmptyNode : undefined;
+  const precautionFor = ({ id, restarts = [] }: Step) => {
+    if (id === 'node-kubelet') return drains(upgrade) ? onEmptyNode : undefined;
     // On the way back, the engine must choose the order, because it takes an unwell machine first.
     const pausesApi = restarts.some(service => ['etcd', 'kube-apiserver'].includes(service));
     return pausesApi && !upgrade.back ? withoutAddress : undefined;

@@ -10,13 +10,14 @@ import { type Change, versionVariable } from './versions.ts';
 /** Steps with these pass the mirror or the plan on, so another version may leave their copies behind. */
 const COPIES = ['KFS_BUILD_ALL', 'KFS_BUILD_IMAGES', 'KFS_PLAN'];
 
-export const buildVariable = (component: string): string => `KFS_BUILD_${component.toUpperCase()}`;
+const buildVariable = (component: string): string => `KFS_BUILD_${component.toUpperCase()}`;
 
 /**
  * In the book's order: the stale cells, those that failed on the way, and all others that use a changed version. The
- * last ones run only if their check fails, such as that of a program whose file was replaced and put back.
+ * last ones run only if their check fails, such as that of a program whose file was replaced and put back. `adds`
+ * includes the steps that this edition has added.
  */
-export function workOf(book: Book, cells: Cells, changes: Change[]): Cell[] {
+export function workOf(book: Book, cells: Cells, changes: Change[], adds = false): Cell[] {
   const names = changes.flatMap(({ component }) => [
     versionVariable(component),
     buildVariable(component),
@@ -34,7 +35,25 @@ export function workOf(book: Book, cells: Cells, changes: Change[]): Cell[] {
   );
   const needs = chosen.flatMap(({ step, subject }) => cells.unproven(book.step(step)!, subject));
   const keys = new Set([...chosen, ...needs.filter(ref => latest(cells.folded(ref)))].map(keyOf));
+  for (const cell of adds ? passedBy(book, cells) : [])
+    if (cells.unmet(book.step(cell.step)!, cell.subject, ref => keys.has(keyOf(ref))).length === 0)
+      keys.add(keyOf(cell));
   return cells.all().filter(cell => keys.has(keyOf(cell)));
+}
+
+/** The settings that a machine never got, although the reader has come further in their chapter. */
+function passedBy(book: Book, cells: Cells): Cell[] {
+  const all = cells.all();
+  return all.filter((cell, index) => {
+    const step = book.step(cell.step)!;
+    const isChoice = step.destroys || step.handsMs || step.either || step.example || step.notRun;
+    if (cell.status !== 'todo' || step.kind !== 'step' || step.on === 'workstation' || isChoice) return false;
+    const isFurther = (other: Cell) =>
+      other.subject === cell.subject &&
+      book.step(other.step)!.chapter === step.chapter &&
+      latest(cells.folded(other));
+    return belongs(cells, step, cell) && all.slice(index + 1).some(isFurther);
+  });
 }
 
 const belongs = (cells: Cells, step: Step, { subject }: CellRef): boolean =>

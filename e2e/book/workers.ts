@@ -2,7 +2,9 @@
  * Slow: machines that only store data and run pods join a cluster of one. That leaves them most of the host's processors,
  * so these suites give the times in the chapter Zero touch.
  */
+import { MODELS, modelDisk } from '../../lab/models.ts';
 import type { Suite } from '../harness/suite.ts';
+import { usesBlockVolume } from './block-volume.ts';
 import { runBook, succeeds } from './book-run.ts';
 import { onCluster } from './cluster.ts';
 import { figure } from './figures.ts';
@@ -10,6 +12,7 @@ import { addMachines, joinWithRunner } from './power-on.ts';
 import { replace } from './replace.ts';
 
 const WORKER = 'roles=storage+node';
+const OFFICE_PC = `disk=${modelDisk(MODELS['office-pc']!, 'n2', 0)},contents=erase,data=system,console=screen`;
 
 export const workersSuite: Suite = {
   name: 'workers',
@@ -33,14 +36,15 @@ export const pcSuite: Suite = {
   name: 'pc',
   scope: 'full',
   minutes: 60,
-  about: "a PC with Secure Boot joins, from its firmware to a node with Debian's own kernel",
+  about:
+    'the office PC joins with its one disk, over the network and with Secure Boot, and uses a block volume',
   run: onCluster(
     'pc',
     (state, { signal }) => [
-      () =>
-        addMachines(state, [`${WORKER},disk=/dev/vda,data=/dev/vdb`], ['--firmware', 'secure-boot'], signal),
+      () => addMachines(state, [`${WORKER},${OFFICE_PC}`], [], signal),
       () => joinWithRunner(state, ['n2'], signal),
+      () => usesBlockVolume(state, 'n2', signal),
     ],
-    'one-machine/node',
+    'one-machine/storage',
   ),
 };

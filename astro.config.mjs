@@ -91,6 +91,7 @@ export default defineConfig({
         'prose',
         'frame',
         'step',
+        'exercise',
         'listing',
         'term',
         'trouble',

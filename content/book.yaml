@@ -137,6 +137,9 @@ parts:
           - slug: etcd-members
             title: More members
             ends: Three members keep the same data.
+          - slug: etcd-exercises
+            title: "Exercises: etcd"
+            ends: You have found and repaired two faults.
       - slug: base-services
         title: Base services
         ends: Time, names, containers, images, the firewall, logs, and snapshots all work.
@@ -150,6 +153,9 @@ parts:
           - slug: base-snapshots
             title: Snapshots of etcd, by the clock
             ends: kfs-status reports that all services work.
+          - slug: base-exercises
+            title: "Exercises: base services"
+            ends: You have found and repaired two faults.
       - slug: ceph
         title: Ceph
         ends: A block device and a shared file system keep your data.
@@ -163,6 +169,9 @@ parts:
           - slug: ceph-block-device
             title: A block device
             ends: Your data survives a power failure.
+          - slug: ceph-exercises
+            title: "Exercises: Ceph"
+            ends: You have found and repaired two faults.
       - slug: control-plane
         title: Control plane
         ends: The API server works, and its audit log and encryption are proven.
@@ -173,6 +182,9 @@ parts:
           - slug: control-managers
             title: The controller manager
             ends: A pod waits for a node.
+          - slug: control-exercises
+            title: "Exercises: the control plane"
+            ends: You have found and repaired two faults.
       - slug: node
         title: Node
         ends: A pod reaches another by its Service's name.
@@ -195,6 +207,9 @@ parts:
           - slug: node-proof
             title: The proof
             ends: A web server in two pods answers again after a reboot.
+          - slug: node-exercises
+            title: "Exercises: the node"
+            ends: You have found and repaired three faults.
       - slug: storage
         title: Storage
         ends: A pod's data outlives the pod.
@@ -220,6 +235,9 @@ parts:
           - slug: storage-move
             title: Move a claim
             ends: The database has moved to a block device with its data.
+          - slug: storage-exercises
+            title: "Exercises: storage"
+            ends: You have found and repaired a fault.
       - slug: proof
         title: Proof
         ends: Everything works again after a power failure.

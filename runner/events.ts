@@ -148,12 +148,17 @@ export type CellStatus =
 export const isComplete = (status: CellStatus): boolean => status === 'done' || status === 'skipped';
 
 /** Derived state of one step for one subject. */
+/** `broken` from the end of the fault's step until the solution's check passes. */
+export type ExerciseState = 'untried' | 'broken' | 'solved' | 'given up';
+
 export interface Cell {
   step: string;
   subject: string;
   status: CellStatus;
   /** One sentence: proven at …, why failed, what changed. */
   reason: string;
+  /** For the step that causes the fault of an exercise: how the last attempt stands. */
+  exercise?: ExerciseState;
   /** The newest run, if any. */
   run?: string;
   /** When it was last proven, milliseconds since the epoch. */

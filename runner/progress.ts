@@ -92,6 +92,15 @@ export function progressWords({ total, done, worn, failed, running }: Tally): st
   return [`${done} of ${total} proven`, ...more].join(', ');
 }
 
+/** Exercises have a tally of their own. Empty without any. */
+export function exerciseWords(cells: Cell[]): string {
+  const states = cells.flatMap(({ exercise }) => exercise ?? []);
+  if (states.length === 0) return '';
+  const solved = states.filter(state => state === 'solved').length;
+  const open = states.includes('broken') ? ' One is open, so your cluster has a fault.' : '';
+  return `You have solved ${solved} of ${states.length} exercises.${open}`;
+}
+
 /** Why none of these steps has a subject. */
 export function absenceWords(steps: CountedStep[], hasPlan: boolean): string {
   if (steps.length > 0 && steps.every(({ asked }) => asked)) return 'runs only when you ask';

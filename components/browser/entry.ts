@@ -21,6 +21,8 @@ const PAGES: Record<string, () => Promise<Record<string, CustomElementConstructo
     import('./kfs-overview.ts').then(({ KfsOverview }) => ({ 'kfs-overview': KfsOverview })),
   'kfs-continue': () =>
     import('./kfs-continue.ts').then(({ KfsContinue }) => ({ 'kfs-continue': KfsContinue })),
+  'kfs-exercise': () =>
+    import('./kfs-exercise.ts').then(({ KfsExercise }) => ({ 'kfs-exercise': KfsExercise })),
   'kfs-routes': () => import('./kfs-routes.ts').then(({ KfsRoutes }) => ({ 'kfs-routes': KfsRoutes })),
   'kfs-replay': () => import('./kfs-replay.ts').then(({ KfsReplay }) => ({ 'kfs-replay': KfsReplay })),
   'kfs-plan': () => import('./kfs-plan.ts').then(({ KfsPlan }) => ({ 'kfs-plan': KfsPlan })),

@@ -141,7 +141,7 @@ export class KfsChapter extends HTMLElement {
     this.#run.disabled = this.#whole.disabled = this.#stale.disabled = store.link !== 'on';
     this.#stop.disabled = series?.state === 'stopping';
     // As on a step's line: the keyboard of a button that goes is left on the words.
-    const planned = chapter.filter(({ id }) => store.cellsOf(id).length > 0);
+    const planned = chapter.filter(({ id, asked }) => !asked && store.cellsOf(id).length > 0);
     const isEnd = planned.at(-1)?.page === this.#slug && rest.done === rest.total;
     setText(this.#command, `./kfs lab back ${chapter[0]?.chapter}`);
     show(this.#back, isEnd && onMachines(chapter) && store.plan?.lab === true);

@@ -2,6 +2,7 @@
 import {
   type ChapterStanding,
   endWords,
+  exerciseWords,
   type Standing,
   standingWords,
   timeWords,
@@ -22,6 +23,7 @@ interface Row {
 export class KfsOverview extends HTMLElement {
   #whole = h('p', { class: 'kfs-overview-whole', tabindex: -1 });
   #next = h('p', { class: 'kfs-count' });
+  #exercises = h('p', { class: 'kfs-meta' });
   #continue = h('a', { class: 'kfs-button primary', hidden: true });
   #routes = h('a', { class: 'kfs-button', href: '/', hidden: true }, 'Choose another route');
   #check = h(
@@ -52,7 +54,7 @@ export class KfsOverview extends HTMLElement {
   connectedCallback(): void {
     if (this.#undo.length > 0) return;
     const buttons = h('div', { class: 'kfs-buttons' }, this.#continue, this.#routes, this.#check, this.#stop);
-    this.append(this.#whole, this.#next, buttons, this.#series, this.#table);
+    this.append(this.#whole, this.#next, this.#exercises, buttons, this.#series, this.#table);
     this.#undo = [
       store.on('book', () => this.#build()),
       store.on('cells', () => this.#render()),
@@ -104,6 +106,7 @@ export class KfsOverview extends HTMLElement {
     if (!now) return;
     setText(this.#whole, `${now.route ? `${now.route.title}: ` : ''}${standingWords(now)}.`);
     setText(this.#next, nextWords(now));
+    setText(this.#exercises, store.plan?.lab ? exerciseWords(store.cells()) : '');
     this.#continue.href = now.next ? hrefOf(now.next) : '/cluster/';
     const verb = hasBegun(now) ? 'Continue' : 'Begin';
     setText(this.#continue, now.next ? `${verb}: ${now.next.title}` : 'See your cluster');

@@ -56,7 +56,7 @@ export class KfsStep extends HTMLElement {
   #said = new Map<string, string>();
 
   connectedCallback(): void {
-    if (this.#undo.length > 0) return;
+    if (this.#undo.length > 0 || this.closest('kfs-exercise')) return;
     this.#build();
     this.#undo = [
       store.on('book', () => this.#render()),

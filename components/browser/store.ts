@@ -48,6 +48,10 @@ class Store {
     return this.#steps.get(id);
   }
 
+  cells(): Cell[] {
+    return [...this.#cells.values()].flat();
+  }
+
   /** In the plan's order. */
   cellsOf(step: string): Cell[] {
     return this.#cells.get(step) ?? [];

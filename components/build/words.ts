@@ -48,7 +48,7 @@ export function noticeWords(step: Step, page: { several: boolean }): string[] {
     ...(step.turn !== undefined && !step.installs && !isSingle
       ? [several ? 'One machine after the other.' : 'With several machines, one after the other.']
       : []),
-    ...(step.asked ? ['Runs only if you name it, or with the command on this page.'] : []),
+    ...(step.asked && !step.exercise ? ['Runs only if you name it, or with the command on this page.'] : []),
     ...(step.drill && ['event', 'show'].includes(step.kind) && !step.asked
       ? ['A drill: on real machines, it runs only if you ask for it.']
       : []),
@@ -61,7 +61,7 @@ export function noticeWords(step: Step, page: { several: boolean }): string[] {
 /** What the runner takes care of, and a reader without it must know. These are no warnings. */
 export function hintWords(step: Step): string[] {
   return [
-    ...(step.lesson ? ['A lesson: your cluster is complete without it.'] : []),
+    ...(step.lesson && !step.exercise ? ['A lesson: your cluster is complete without it.'] : []),
     ...(againForNewMachines(step) ? ['Again when you add a machine.'] : []),
     ...(step.installs && step.kind === 'step' ? ['If you run it again, one machine after the other.'] : []),
     ...(step.settleMs > 0 ? [`May need up to ${duration(step.settleMs)} to pass.`] : []),

@@ -12,9 +12,7 @@ import type { Suite, SuiteContext } from '../harness/suite.ts';
 import { asRoot } from './as-root.ts';
 import { type BookLab, inBookLab } from './book-lab.ts';
 import { oneTest, runBook, succeeds, untilFailure } from './book-run.ts';
-import { holds } from './trial.ts';
-
-const LIMIT_MS = 20 * 60_000;
+import { holds, until } from './trial.ts';
 
 /** What each must say of itself, in the order of `MODELS`. */
 const REPORTS: Record<string, RegExp> = {
@@ -50,16 +48,6 @@ export const modelsSuite: Suite = {
     ]);
   }),
 };
-
-async function until<T>(attempt: () => Promise<T>, signal: AbortSignal): Promise<T> {
-  for (const end = Date.now() + LIMIT_MS; ; await sleep(3000, undefined, { signal })) {
-    try {
-      return await attempt();
-    } catch (error) {
-      if (Date.now() > end) throw error;
-    }
-  }
-}
 
 /** Leaves the report and a picture of the screen in `output`. */
 async function describe(book: BookLab, name: string, { output, signal }: SuiteContext): Promise<void> {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { CHECKOUT } from '../../runner/state.ts';
 import { agedSuite } from '../aged/suite.ts';
 import { bareSuite, workstationsSuite } from '../bare/suites.ts';
+import { exercisesSuite } from '../book/exercises.ts';
 import { firstPagesSuite, headlessSuite } from '../book/headless.ts';
 import { joiningSuite } from '../book/joining.ts';
 import { labBookSuite } from '../book/lab-book.ts';
@@ -158,6 +159,7 @@ export const SUITES: Suite[] = [
   workersSuite,
   modelsSuite,
   pcSuite,
+  exercisesSuite,
   mistakesSuite,
   killedSuite,
   agedSuite,

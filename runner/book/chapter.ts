@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { parseDuration } from '../../base/duration.ts';
 import { allowanceOf } from './allowance.ts';
 import { DEFAULT_SETTLE_MS, DEFAULT_TIMEOUT_MS, type ReadFence, readFence } from './attributes.ts';
+import { exerciseFindings, withExercise } from './exercises.ts';
 import { readFiles } from './files.ts';
 import type { Finding } from './finding.ts';
 import type { Check, Page, Step, StepKind } from './manifest.ts';
@@ -40,13 +41,15 @@ export function compileChapter(source: string, file: string, info: Partial<PageI
   const checks = read.filter(one => one.kind === 'check');
   const steps = read
     .filter(one => one.kind !== 'check')
-    .map(one => toStep(one, { page: slug, chapter: info.chapter ?? slug }, checkOf(one, checks)));
+    .map(one => toStep(one, { page: slug, chapter: info.chapter ?? slug }, checkOf(one, checks)))
+    .map(step => withExercise(step, parsed.exercises));
   const findings = [
     ...parsed.findings,
     ...read.flatMap(one => one.findings),
     ...read.flatMap(one => [...fenceShape(one), ...stepPlace(one)]),
     ...strayFences(parsed.fences),
     ...checkPairs(read),
+    ...parsed.exercises.flatMap(exercise => exerciseFindings(exercise, steps)),
   ];
   const title = info.title ?? asText(parsed.front.title);
   const description = asText(parsed.front.description);

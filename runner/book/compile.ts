@@ -102,6 +102,7 @@ function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
     steps,
   };
   const troubles = compiled.flatMap(({ page, parsed }) => troublesOf(parsed.troubles, page.slug, page.title));
+  const exercises = compiled.flatMap(({ parsed }) => parsed.exercises);
   return {
     format: 1,
     ...contents,
@@ -111,6 +112,7 @@ function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
     ...(outline.retired && { retired: outline.retired }),
     ...(outline.routes && { routes: outline.routes.routes.map(route => routeOf(route, contents)) }),
     ...(troubles.length > 0 && { troubles }),
+    ...(exercises.length > 0 && { exercises }),
     health: healthTestsIn(compiled),
     digest: digest.digest('hex'),
   };

@@ -76,6 +76,8 @@ export interface Step {
   migrates?: boolean;
   /** Runs only by its own name, or in a procedure. Otherwise it counts as skipped. */
   asked?: boolean;
+  /** It causes the fault of this exercise, or is its solution. */
+  exercise?: { name: string; role: 'fault' | 'solution' };
   /** A gate that passes only when every machine of the plan is there. */
   allMachines?: boolean;
   /** Prepares what a person does next (a step with `hands`); nothing else stands on it. */
@@ -177,6 +179,19 @@ export interface Trouble {
   todo: Span[];
 }
 
+/** A fault that the reader finds and repairs. The check of its solution also judges the reader's own repair. */
+export interface Exercise {
+  name: string;
+  title: string;
+  /** The ids of two events. */
+  fault: string;
+  solution: string;
+  /** Plain text, with code in backticks. */
+  task: string;
+  hints: string[];
+  cause: string;
+}
+
 export interface Manifest {
   format: 1;
   parts: Part[];
@@ -192,6 +207,7 @@ export interface Manifest {
   equivalent?: Record<string, string>;
   routes?: Route[];
   troubles?: Trouble[];
+  exercises?: Exercise[];
   health: HealthTest[];
   /** sha256 hex over every step's digest and the order. */
   digest: string;

@@ -39,6 +39,8 @@ function indexOf(manifest: Pick<Manifest, 'steps'>): Map<string, Step> {
 
 /** What `needs` names, then the states and gates above in the chapter; none twice, and no alternative needs another. */
 export function directNeeds(steps: readonly Step[], step: Step): Need[] {
+  // The fault may have made any step drift, and the way out must stay open.
+  if (step.exercise?.role === 'solution') return [];
   const named = step.needs.flatMap(id => steps.find(other => other.id === id) ?? []);
   const seen = new Set<Step>([step]);
   const groups = new Set(step.either === undefined ? [] : [step.either]);

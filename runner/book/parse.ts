@@ -6,6 +6,7 @@
 import { type MdastNode, mdxToMdast } from 'satteri';
 import { parseDocument } from 'yaml';
 import type { Place } from '../../base/errors.ts';
+import { readExercise, type WrittenExercise } from './exercises.ts';
 import type { Finding } from './finding.ts';
 import { Slugger } from './slug.ts';
 import { rowsOf, TROUBLE_ANCHOR, type TroubleRow } from './troubles.ts';
@@ -76,6 +77,7 @@ export interface ParsedChapter {
   terms: Term[];
   notes: NoteList[];
   troubles: TroubleRow[];
+  exercises: WrittenExercise[];
   /** Ids that the page has beside its headings', from elements written in it. */
   ids: string[];
   findings: Finding[];
@@ -103,6 +105,7 @@ export function parseChapter(source: string, file: string): ParsedChapter {
     terms: [],
     notes: [],
     troubles: [],
+    exercises: [],
     ids: [],
     findings: [],
   };
@@ -200,6 +203,10 @@ function attributeOf(node: Element, name: string): string | undefined {
 function readElement(node: Element, chapter: ParsedChapter): void {
   const place = placeOf(node as Node, chapter.file);
   if (node.name === 'Term') chapter.terms.push({ name: attributeOf(node, 'of') ?? textOf(node), place });
+  if (node.name === 'kfs-exercise') {
+    const title = chapter.headings.at(-1)?.text ?? '';
+    chapter.exercises.push(readExercise(attributeOf(node, 'data-name') ?? '', title, node.children, place));
+  }
   if (node.name === 'Notes') chapter.notes.push(toNoteList(node, chapter.file));
   for (const attribute of node.attributes) {
     if (attribute.type !== 'mdxJsxAttribute' || typeof attribute.value !== 'string') continue;

@@ -13,7 +13,7 @@ export const rowsOf = (table: Node): TroubleRow[] =>
     return { seen, means, todo };
   });
 
-function spansOf(node: Node, marks: Omit<Span, 'text'> = {}): Span[] {
+export function spansOf(node: Node, marks: Omit<Span, 'text'> = {}): Span[] {
   if (node.type === 'inlineCode') return [{ ...marks, text: node.value, code: true }];
   if (!node.children) return [{ ...marks, text: node.value ?? '' }];
   const inner = {

@@ -18,6 +18,7 @@ export const COMMANDS: Record<string, () => Promise<{ register(program: Command)
   route: () => import('./commands/route.ts'),
   health: () => import('./commands/health.ts'),
   check: () => import('./commands/check.ts'),
+  exercise: () => import('./commands/exercise.ts'),
   accept: () => import('./commands/accept.ts'),
   cis: () => import('./commands/cis.ts'),
   kubeconfig: () => import('./commands/kubeconfig.ts'),

@@ -22,6 +22,8 @@ interface Scope {
 }
 
 export function oneForm(text: StepText): Finding[] {
+  // An exercise damages a file and mends it again, so a new machine must not get its changes.
+  if (text.step.exercise) return [];
   const scope: Scope = { text, files: readFiles(text.text), temporary: new Set(), inTemporary: false };
   return [...visitScript(text.script, scope), ...scope.files.flatMap(file => bodyFindings(file, text))];
 }

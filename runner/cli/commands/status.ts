@@ -8,7 +8,7 @@ import { assertKnown, planOrNull } from '../../cluster/open.ts';
 import type { Cell } from '../../events.ts';
 import { isComplete } from '../../events.ts';
 import { ofLab } from '../../plan/plan.ts';
-import { standingOf } from '../../progress.ts';
+import { exerciseWords, standingOf } from '../../progress.ts';
 import { readCells } from '../../run/cells/read-cells.ts';
 import { chosenRoute } from '../../run/chosen-route.ts';
 import { isUnaskedDrill } from '../../run/series/selection.ts';
@@ -68,6 +68,8 @@ export function register(program: Command): void {
         const columns = process.stdout.columns || PIPED;
         const table = flags.chapters ? chaptersText(standing) : matrixText(manifest, cells, columns);
         process.stdout.write(`${table}\n${nextText(standing)}`);
+        if (all.some(({ exercise }) => exercise && exercise !== 'untried'))
+          process.stdout.write(`${exerciseWords(all)}\n`);
       }
       // Steps for machines have no cell while there is no plan; so they are not done either.
       const isUnplanned = !plan && cells.length === 0 && manifest.steps.some(isNamed(manifest, what));

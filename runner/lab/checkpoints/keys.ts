@@ -80,7 +80,7 @@ export function chapterEnds(
   };
   let key = hash('sha256', FORMAT + digestOfProgram(EVERYWHERE[0], EVERYWHERE[1], checkout));
   return manifest.chapters.flatMap(({ slug, title, steps }) => {
-    const own = steps.filter(id => book.subjects(id).length > 0);
+    const own = steps.filter(id => builds(book, id));
     for (const id of own) key = hash('sha256', key + JSON.stringify(partsOf(book.step(id)!)));
     return own.length > 0 ? [{ chapter: slug, title, step: own.at(-1)!, key }] : [];
   });
@@ -89,8 +89,10 @@ export function chapterEnds(
 /** Whether a chapter ends with this step: what is for machines that the plan has not comes after no end. */
 export function endsChapter({ chapters }: Manifest, book: Book, step: string): boolean {
   const own = chapters.find(({ steps }) => steps.includes(step))?.steps ?? [];
-  return own.filter(id => book.subjects(id).length > 0).at(-1) === step;
+  return own.filter(id => builds(book, id)).at(-1) === step;
 }
+
+const builds = (book: Book, id: string): boolean => book.subjects(id).length > 0 && !book.step(id)!.exercise;
 
 const valuesOf = (values: Record<string, string>): [string, string][] =>
   Object.entries(values).filter(([name]) => contentsOf(name) !== 'location');

@@ -10,6 +10,7 @@ import type { RunRecord } from '../cells/history.ts';
 import type { Core } from '../core.ts';
 import { refusal } from './conclude.ts';
 import { follow, start, unheard, verdictOf } from './execute.ts';
+import { exerciseRefusal } from './exercise.ts';
 import { flushSubject } from './flush.ts';
 import { secondFounding } from './founding.ts';
 import { waitForHands } from './hands.ts';
@@ -37,6 +38,8 @@ export async function work(core: Core, active: ActiveRun, asked: Asked): Promise
   const { step, fields } = active;
   const skipped = core.cells().barred(step);
   if (skipped) return { outcome: 'refused', reason: skipped };
+  const untimely = step.exercise && (await exerciseRefusal(core, active));
+  if (untimely) return untimely;
   if (step.kind === 'gate') return gate(core, active);
   if (fields.mode === 'check') return recheck(core, active);
   const rehearsal = refuseRehearsal(core, active);

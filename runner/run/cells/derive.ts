@@ -12,6 +12,7 @@
  */
 import type { Step } from '../../book/manifest.ts';
 import type { Cell } from '../../events.ts';
+import { exerciseState } from './exercise-state.ts';
 import { differing, type Folded, fold, invalidating, latest } from './fold.ts';
 import { type History, identityByName } from './history.ts';
 import { type Need, needsOf } from './needs.ts';
@@ -53,8 +54,11 @@ export class Cells {
     const step = this.#sources.book.step(ref.step);
     if (!step || !this.#sources.book.subjects(step.id).includes(ref.subject)) return undefined;
     const folded = this.folded(ref);
+    const { book, history } = this.#sources;
+    const exercise = step.exercise && book.manifest.exercises?.find(({ fault }) => fault === step.id);
     return {
       ...ref,
+      ...(exercise && { exercise: exerciseState(history, exercise, ref.subject) }),
       ...this.#status(step, ref.subject, folded),
       ...(folded.run && { run: folded.run.started.run }),
       ...(folded.provenAt !== undefined && { provenAt: folded.provenAt }),

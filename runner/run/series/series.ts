@@ -98,7 +98,7 @@ function stillWanted(
   const wasDone = latest(core.cells().folded(ref)) !== undefined;
   if (!step.check && step.kind !== 'gate') return false;
   // An event has happened; what it has shown need not be so for ever.
-  if (step.kind === 'event') return named && wasDone;
+  if (step.kind === 'event') return named && (wasDone || step.exercise?.role === 'solution');
   return named || wasDone || options.all === true;
 }
 

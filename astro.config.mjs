@@ -35,7 +35,7 @@ const outline = shownOutline(site.book, read);
 const glossary = glossaryOf(site);
 const shown = {
   outline,
-  moved: { ...movedAnchors(read, readReleased(site.book)), '*': stepAddresses(read.manifest) },
+  moved: { ...movedAnchors(read, readReleased(site.book)), '*': stepAddresses(read) },
   routes: (read.manifest.routes ?? []).map(({ steps: _steps, ...route }) => route),
   troubles: troublesIn(read.manifest),
   glossary,

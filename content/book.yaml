@@ -64,6 +64,10 @@ retired:
   scale-mds-watch: scale-defaults-machines
   scale-mds-journal: scale-defaults-cluster
   scale-block-silence: scale-defaults-cluster
+# Steps that are printed in an appendix, but run as the last ones of these pages.
+included:
+  one-machine/storage-move: [storage-older-volumes]
+  many-machines/scale-out-files: [scale-defaults-control, scale-defaults-machines, scale-defaults-cluster]
 # A step's former digest, with the one that does the same for every plan that the former accepted. Nothing becomes stale.
 equivalent:
   # ceph-osd, which can also take a partition of the system disk
@@ -301,6 +305,31 @@ parts:
   - slug: living-with-it
     title: Living with it
     chapters:
+      - slug: applications
+        title: Your applications
+        ends: A real application answers at its own name, for every device in your home.
+        pages:
+          - slug: applications-addresses
+            title: Addresses for Services
+            ends: A Service has an address in your network.
+          - slug: applications-door
+            title: The front door
+            ends: The door answers with a certificate that you can verify.
+          - slug: applications-names
+            title: Names and trust
+            ends: Your devices find your sites, and trust your CA for one domain.
+          - slug: applications-own
+            title: Your own image
+            ends: An image of your own runs as a web site.
+          - slug: applications-news
+            title: A real application
+            ends: You have logged in to Miniflux.
+          - slug: applications-drills
+            title: What your sites survive
+            ends: The application has survived a power failure.
+          - slug: applications-conformance
+            title: Is it a Gateway?
+            ends: Your build of Traefik has passed the Gateway API's tests for HTTP.
       - slug: backups
         title: Backups
         ends: Your cluster sends a backup to another place every night.
@@ -349,31 +378,6 @@ parts:
           - slug: upgrades-drills
             title: When the new root fails
             ends: A machine has gone back to its old root three times, without your help.
-      - slug: applications
-        title: Your applications
-        ends: A real application answers at its own name, for every device in your home.
-        pages:
-          - slug: applications-addresses
-            title: Addresses for Services
-            ends: A Service has an address in your network.
-          - slug: applications-door
-            title: The front door
-            ends: The door answers with a certificate that you can verify.
-          - slug: applications-names
-            title: Names and trust
-            ends: Your devices find your sites, and trust your CA for one domain.
-          - slug: applications-own
-            title: Your own image
-            ends: An image of your own runs as a web site.
-          - slug: applications-news
-            title: A real application
-            ends: You have logged in to Miniflux.
-          - slug: applications-drills
-            title: What your sites survive
-            ends: The application has survived a power failure, and has come back from the backup.
-          - slug: applications-conformance
-            title: Is it a Gateway?
-            ends: Your build of Traefik has passed the Gateway API's tests for HTTP.
       - slug: the-year
         title: From here on
         ends: You know what your cluster needs from you, and when.
@@ -392,4 +396,5 @@ parts:
       - { slug: reference, title: Commands and plan fields }
       - { slug: lab, title: The lab }
       - { slug: workstations, title: Other workstations }
+      - { slug: earlier-editions, title: Clusters of earlier editions }
       - { slug: publishing, title: Publishing }

@@ -21,6 +21,7 @@ export type CountedStep = Pick<
   | 'lesson'
   | 'byHand'
   | 'asked'
+  | 'migrates'
 >;
 export type CountedPage = Pick<Page, 'slug' | 'title' | 'allowMs'>;
 export interface CountedChapter {
@@ -47,8 +48,8 @@ interface Unit {
 }
 
 /** A read-only step proves nothing, and a step that we haven't run ourselves counts only as an alternative. */
-const counts = ({ kind, notRun, either, asked }: CountedStep): boolean =>
-  kind !== 'show' && !asked && (!notRun || either !== undefined);
+const counts = ({ kind, notRun, either, asked, migrates }: CountedStep): boolean =>
+  kind !== 'show' && !asked && !migrates && (!notRun || either !== undefined);
 
 /** Tells a person why a step's row doesn't add to the count like the others. Empty if it does. */
 export function countNote(step: CountedStep): string {

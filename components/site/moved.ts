@@ -32,7 +32,7 @@ export function movedAnchors(
     const { headings, ids } = one.parsed;
     return [...headings.map(({ anchor }) => anchor), ...ids, ...one.steps.map(({ id }) => `step-${id}`)];
   };
-  const pageOf = new Map(manifest.steps.map(({ id, page }) => [id, page]));
+  const pageOf = new Map(compiled.flatMap(({ steps }) => steps.map(({ id, page }) => [id, page])));
   const moved: MovedAnchors = {};
   for (const { slug: chapter, pages } of manifest.chapters) {
     const here = new Set(anchorsOf(chapter));
@@ -62,7 +62,11 @@ export function movedAnchors(
 }
 
 /** Where each step is today, or the one that has replaced it. An id is unique in the book, so this holds for every page. */
-export function stepAddresses({ steps, retired = {} }: CompiledBook['manifest']): Record<string, string> {
+export function stepAddresses({
+  chapters,
+  manifest: { retired = {} },
+}: Pick<CompiledBook, 'chapters' | 'manifest'>): Record<string, string> {
+  const steps = chapters.flatMap(page => page.steps);
   const today = Object.fromEntries(steps.map(({ id, page }) => [id, `${page}/#step-${id}`]));
   const former = Object.entries(retired).flatMap(([id, successor]) =>
     today[successor] ? [[id, today[successor]]] : [],

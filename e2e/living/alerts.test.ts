@@ -163,7 +163,7 @@ cat login`);
 });
 
 test("a standing warning of Ceph hides no dead disk, and a dead disk doesn't hide a second one", async () => {
-  const seen = await inCluster(`${steps('alerts-cluster-tests')}
+  const seen = await inCluster(`${steps('alerts-cluster-tests', 'alerts-pods', 'alerts-quotas')}
 install -D /dev/null /run/etc/ceph/ceph.client.admin.keyring; stand_in ceph 'cat /run/test/health'
 echo 'NAMES=(n2)' > /run/etc/kfs/machines.env
 down() { jq -n '{ status: "HEALTH_WARN", checks: { SLOW: { summary: { message: "slow" } },
@@ -185,7 +185,7 @@ test("kfs-status names the pods that haven't been ready for 15 minutes, but not 
     ...[pod('restarting', 'Running', 'False', 2), pod('job', 'Succeeded', 'False')],
   ];
   const seen = await onMachine(
-    `${steps('base-status', 'alerts-cluster-tests')}
+    `${steps('base-status', 'alerts-cluster-tests', 'alerts-pods', 'alerts-quotas')}
 rm /run/etc/kfs/status.d/*; echo 'echo own' > /run/etc/kfs/status.d/ceph.sh; echo API= > /run/etc/kfs/alerts.env
 install -D /dev/null /run/etc/kubernetes/pki/controller-manager.key; stand_in curl 'echo "$PODS"'
 kfs-status || echo failed; kfs-status --machine`,

@@ -65,7 +65,7 @@ async function store({ lab: { paths } }: Household): Promise<string[]> {
 }
 
 async function runDrills(household: Household): Promise<string[]> {
-  await household.steps('run', '--from', 'apps-knock', '--to', 'apps-drill-restore', '--force');
+  await household.steps('run', 'living-with-it/applications-drills', 'apps-drill-restore', '--force');
   return lacking(await loggedIn(household.lab.paths, categories), new RegExp(TITLE));
 }
 

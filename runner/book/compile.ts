@@ -9,6 +9,7 @@ import { type CompiledChapter, compileChapter } from './chapter.ts';
 import { BookError, type Finding } from './finding.ts';
 import { healthTestsIn } from './health.ts';
 import { hooksOf } from './hooks.ts';
+import { withIncluded } from './included.ts';
 import type { Chapter, Manifest, Page } from './manifest.ts';
 import { type Outline, type OutlineChapter, outlineFromFiles, outlineFromYaml } from './outline.ts';
 import { proceduresOf } from './procedures.ts';
@@ -55,7 +56,7 @@ export async function readBook(dir: string): Promise<CompiledBook> {
   const pages: CompiledChapter[] = [];
   for (const path of outline.pages) pages.push(await compile(path, {}));
   const findings = [...outline.findings, ...[...chapters, ...pages].flatMap(chapter => chapter.findings)];
-  const manifest = toManifest(outline, chapters);
+  const manifest = toManifest(outline, withIncluded(outline, chapters));
   return { manifest, outline, chapters, pages, findings: [...findings, ...crossFindings(chapters, pages)] };
 }
 

@@ -33,6 +33,7 @@ export interface Outline {
   routes?: WrittenRoutes;
   retired?: Record<string, string>;
   equivalent?: Record<string, string>;
+  included?: Record<string, string[]>;
   repository?: Repository;
   findings: Finding[];
 }
@@ -49,6 +50,7 @@ interface Written {
   routes?: WrittenRoute[];
   retired?: Record<string, string>;
   equivalent?: Record<string, string>;
+  included?: Record<string, string[]>;
   parts?: (WrittenPage & { numbered?: boolean; chapters?: (WrittenPage & { pages?: WrittenPage[] })[] })[];
 }
 
@@ -78,6 +80,7 @@ export function outlineFromYaml(yaml: string, file: string, files: readonly stri
   const repository = written.repository ? repositoryOf(written.repository) : undefined;
   return {
     title: written.title ?? '',
+    ...(written.included && { included: written.included }),
     ...(written.equivalent && { equivalent: written.equivalent }),
     ...(written.retired && { retired: written.retired }),
     ...(written.hooks && { hooks: { steps: written.hooks, place: placeOf('hooks') } }),

@@ -24,6 +24,7 @@ export interface StepInfo
     | 'labOnly'
     | 'drill'
     | 'asked'
+    | 'migrates'
     | 'lesson'
     | 'byHand'
     | 'digest'

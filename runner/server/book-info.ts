@@ -46,6 +46,7 @@ function stepInfo(step: Step): StepInfo {
     ...(step.labOnly && { labOnly: true }),
     ...(step.drill && { drill: true }),
     ...(step.asked && { asked: true }),
+    ...(step.migrates && { migrates: true }),
     ...(step.lesson && { lesson: true }),
     ...(step.byHand && { byHand: true }),
   };

@@ -35,7 +35,7 @@ export function qemuArgv(
 ): string[] {
   const accelerator = emulator.kvm
     ? ['-accel', 'kvm', '-cpu', 'host']
-    : ['-accel', 'tcg,thread=multi,tb-size=512', '-cpu', 'max'];
+    : ['-accel', 'tcg,thread=multi,tb-size=512', '-cpu', EMULATED_PROCESSOR];
   const first = boot.kernel || machine.stick ? 1 : 0; // -kernel takes index 0 for itself, and a stick comes first
   const { cards = 1, sectors, clock = 0, later = 0, networkFirst, other } = machine.quirks ?? {};
   const [diskNth, cardNth] = networkFirst ? [first + 1, first] : [first, first + 1];
@@ -44,6 +44,8 @@ export function qemuArgv(
   const { model } = machine;
   const card = model?.card ?? 'virtio-net-pci';
   const rom = uefi && card === 'virtio-net-pci' ? ',romfile=' : '';
+  // The virtual functions of two igb cards in adjacent slots would collide.
+  const slot = model?.hasSpareCard ? ',addr=c' : '';
   const secure = machine.firmware === 'secure-boot';
   const disks = [...machine.disks, ...(other ? [other] : [])].flatMap((file, index) => [
     ...[
@@ -84,7 +86,7 @@ export function qemuArgv(
     ...disks,
     ...(machine.stick ? stick : []),
     ...['-netdev', `tap,id=u0,ifname=${machine.tap},script=no,downscript=no`],
-    ...['-device', `${card},netdev=u0,mac=${machine.mac},bootindex=${cardNth}${rom}`],
+    ...['-device', `${card},netdev=u0,mac=${machine.mac},bootindex=${cardNth}${rom}${slot}`],
     ...Array.from({ length: cards - 1 }, () => ['-device', 'virtio-net-pci']).flat(),
     ...(clock || later ? ['-rtc', `base=${clockOff(clock, later)}`] : []),
     ...(boot.kernel ? ['-no-reboot', '-kernel', boot.kernel, '-append', withConsole(boot.args)] : []),
@@ -92,10 +94,15 @@ export function qemuArgv(
   ];
 }
 
+/** x86-64-v2 with AES. The further features of `max` cost more to emulate than they save. */
+const EMULATED_PROCESSOR = 'qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt,+aes,+pclmulqdq,+rdrand';
+
 const withConsole = (args: string): string => (/\bconsole=/.test(args) ? args : `${args} console=ttyS0`);
 
 function diskDevice(model?: Model): string {
   if (!model) return 'virtio-blk-pci';
+  // QEMU's MegaRAID fails writes with the flag FUA, so its disks must not offer that.
+  if (model.controller === 'megasas') return 'scsi-hd,dpofua=off';
   return model.controller === 'nvme' ? 'nvme' : 'scsi-hd';
 }
 
@@ -103,7 +110,7 @@ const modelDevices = ({ controller, card, hasSpareCard }: Model, mac: string): s
   [
     'VGA',
     ...(controller === 'nvme' ? [] : [controller]),
-    ...(hasSpareCard ? [`${card},id=spare,mac=02${mac.slice(2)}`] : []),
+    ...(hasSpareCard ? [`${card},id=spare,mac=02${mac.slice(2)},addr=8`] : []),
   ].flatMap(device => ['-device', device]);
 
 /** The time in UTC, so many hours and days from now, as QEMU reads it. */

@@ -14,7 +14,8 @@ import type { StatePaths } from '../state.ts';
 export const stickFile = (paths: StatePaths): string => join(paths.root, 'os', 'stick.img');
 
 const INSTALL_LIMIT_MS = 15 * 60_000;
-const ANSWER_LIMIT_MS = 5 * 60_000;
+/** The first start of an emulated PC takes almost five minutes without KVM. */
+const ANSWER_LIMIT_MS = 10 * 60_000;
 /** How long a machine is cut off or frozen if the step doesn't say. */
 const AWAY_S = 60;
 /** Switches don't bring up all their ports at once. */

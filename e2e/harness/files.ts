@@ -39,6 +39,7 @@ const NAMED = {
     'software/debian-files.test.ts',
     'lab/firmware.test.ts',
     'e2e/living/restore-claim.test.ts',
+    'e2e/living/move-claim.test.ts',
     'e2e/living/spare-root.test.ts',
     'e2e/living/front-door.test.ts',
   ],

@@ -1,8 +1,7 @@
 /** The book's `restore-claim` with a real API server and its controllers. The provisioner and the copy are stand-ins. */
 import assert from 'node:assert/strict';
-import { dirname } from 'node:path';
 import { test } from 'node:test';
-import { builtFile } from '../../software/built-file.ts';
+import { API_ENV, API_SERVER } from './api-server.ts';
 import { onMachine, steps } from './machine.ts';
 
 const SAVED = {
@@ -13,28 +12,11 @@ const SAVED = {
   ...{ class: 'shared', size: '8Mi', modes: ['ReadWriteOnce'], policy: 'Delete', volumeMode: 'Filesystem' },
 };
 
-const ENV = {
-  ETCD: await builtFile('etcd'),
-  KUBERNETES: dirname(await builtFile('kubernetes', 'kubectl')),
-  CLAIMS: JSON.stringify([SAVED]),
-  KFS_STATE: '/usr/local',
-  HOME: '/run/test',
-};
+const ENV = { ...API_ENV, CLAIMS: JSON.stringify([SAVED]) };
 
 /** Of the calls that `restore-claim` makes to kubectl, the one with the number in `kill-at` fails. */
-const CLUSTER = String.raw`
-openssl genrsa -out key 2048; echo token,me,me,system:masters > tokens
-"$ETCD" --unsafe-no-fsync > /dev/null 2>&1 &
-"$KUBERNETES/kube-apiserver" --etcd-servers=http://127.0.0.1:2379 --cert-dir=. --token-auth-file=tokens \
-  --advertise-address=10.0.0.1 --bind-address=127.0.0.1 --endpoint-reconciler-type=none --service-account-issuer=test \
-  --service-account-key-file=key --service-account-signing-key-file=key --disable-admission-plugins=ServiceAccount > log 2>&1 &
-k() { "$KUBERNETES/kubectl" "$@"; }
-{ k config set-cluster c --server=https://127.0.0.1:6443 --insecure-skip-tls-verify; k config set-credentials u --token=token
-  k config set-context c --cluster=c --user=u; k config use-context c
-  until k get --raw /readyz; do sleep 1; done; k create namespace home; k create namespace storage; } >&2
-"$KUBERNETES/kube-controller-manager" --kubeconfig=.kube/config --leader-elect=false --secure-port=0 --pvclaimbinder-sync-period=1s \
-  --controllers=persistentvolume-binder,pvc-protection,pv-protection > /dev/null 2>&1 &
-
+const CLUSTER = `
+${API_SERVER}
 stand_in provision '"$KUBERNETES/kubectl" create -f - >&2 <<< "---
 { apiVersion: v1, kind: PersistentVolume, metadata: { name: $3 },
   spec: { storageClassName: shared, accessModes: [ReadWriteOnce], capacity: { storage: 8Mi },

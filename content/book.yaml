@@ -343,6 +343,10 @@ parts:
       - slug: restoring
         title: Restoring
         ends: A file and three claims have come back from a backup.
+        pages:
+          - slug: restoring-application
+            title: The namespace is deleted
+            ends: An application has come back from the backup.
       - slug: restoring-etcd
         title: Restoring etcd
         ends: etcd has lost its majority, and works again with all its data.

@@ -1,6 +1,6 @@
 /** The page for every reader: without a runner, with a keyboard only, on a phone, with a screen reader. */
 
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -17,7 +17,7 @@ test.describe('with no runner behind it', () => {
 
   test.beforeAll(async ({ runner }) => {
     const sites = join(runner.state, 'site');
-    const files = sirv(join(sites, readdirSync(sites)[0]!));
+    const files = sirv(join(sites, readdirSync(sites).find(site => existsSync(join(sites, site, FILES)))!));
     server = createServer((request, response) =>
       files(request, response, () => void response.writeHead(404).end()),
     );

@@ -9,7 +9,7 @@ import { after, before, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import AxeBuilder from '@axe-core/playwright';
 import { type Browser, chromium, type Page } from '@playwright/test';
-import { compileBook } from '../../runner/book/compile.ts';
+import { compileBook, readBook } from '../../runner/book/compile.ts';
 import { chromiumPath } from '../../runner/publish/pdf/chromium-path.ts';
 import { publishSite } from '../../runner/publish/publish-site.ts';
 import { CHECKOUT } from '../../runner/state.ts';
@@ -250,7 +250,7 @@ test('on a phone no page is wider than the screen', WHOLE_BOOK, async () => {
 });
 
 test('on a desktop, every step shows its exact text, and no line is cut off', WHOLE_BOOK, async () => {
-  const { steps } = await compileBook(CHECKOUT);
+  const steps = (await readBook(CHECKOUT)).chapters.flatMap(page => page.steps);
   for (const [slug, own] of Map.groupBy(steps, step => step.page)) {
     const page = await open(`${BASE}${slug}/`, { viewport: { width: 1440, height: 900 } }, 'load');
     const shown = await page.locator('kfs-step').evaluateAll(elements =>

@@ -51,6 +51,7 @@ async function trial(state: string, { name, fault, solution }: Exercise, { signa
   await isWell();
   await run(fault);
   // An orderly shutdown would wait for the volumes that some faults have taken away.
+  await root('sync --file-system /');
   await kfs('lab', 'power', 'n1', 'reset');
   await sleep(20_000, undefined, { signal });
   await until(() => root('timeout 90 systemctl is-system-running --wait || true'), signal);

@@ -6,6 +6,8 @@ import { findStep } from '../book/order.ts';
 
 /** `texts` are the step's output, its check's output, and the reason of its end. */
 export function troublesOfRun(manifest: Manifest, step: string, texts: string[]): Trouble[] {
+  // An exercise has its own hints, which the reader opens one by one.
+  if (findStep(manifest, step)?.exercise) return [];
   const chapter = manifest.chapters.find(({ slug }) => slug === findStep(manifest, step)?.chapter);
   const pages = chapter?.pages.map(({ slug }) => slug);
   return matchTroubles(manifest.troubles ?? [], stripVTControlCharacters(texts.join('\n')), pages);

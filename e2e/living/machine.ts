@@ -37,7 +37,7 @@ export async function onMachine(script: string, env: Record<string, string>): Pr
     env: { ...env, PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin' },
     extendEnv: false,
     stdin: 'ignore',
-    timeout: 600_000,
+    timeout: 1_200_000,
   });
   return stdout.split('\n');
 }

@@ -147,10 +147,10 @@ export type CellStatus =
 /** Whether nothing is left to do for a cell. */
 export const isComplete = (status: CellStatus): boolean => status === 'done' || status === 'skipped';
 
-/** Derived state of one step for one subject. */
 /** `broken` from the end of the fault's step until the solution's check passes. */
 export type ExerciseState = 'untried' | 'broken' | 'solved' | 'given up';
 
+/** Derived state of one step for one subject. */
 export interface Cell {
   step: string;
   subject: string;

@@ -118,4 +118,9 @@ test('with new keys, the root is put away, and no backup is taken before the tar
     ...['theft-passphrase', 'backup-repository', 'backup-timer'],
   ];
   assert.deepEqual([...new Set(stepsIn(operator.asked).filter(id => order.includes(id)))], order);
+  const usual = fillSteps();
+  assert.deepEqual(
+    fillSteps(true).filter(id => usual.includes(id)),
+    usual,
+  );
 });

@@ -45,11 +45,11 @@ for (const plan of [planOf(ALL), planOf(ALL, ALL, ALL, ['node'])]) {
   });
 }
 
-test('the machines get what the front door needs of them, after the data, and no application is touched', async () => {
+test('the machines get what the front door needs of them, after data and alerts, and no application is touched', async () => {
   const applications = { door: '10.0.0.210', addresses: '10.0.0.211-10.0.0.219', sites: [] };
   const operator = operatorOf(new Simulation(manifest, { ...planOf(ALL, ALL, ALL), applications }));
   assert.equal(await rebuild(operator, unsaved()), undefined);
-  const later = operator.asked.slice(operator.asked.findLastIndex(cell => cell.startsWith('restore-ready')));
+  const later = operator.asked.slice(operator.asked.findLastIndex(cell => cell.startsWith('alerts-timer')));
   for (const id of ['apps-speakers-firewall', 'apps-certificate-status', 'apps-names'])
     for (const name of ['n1', 'n2', 'n3']) assert.ok(later.includes(`${id} ${name}`), `${id} ${name}`);
   assert.deepEqual(

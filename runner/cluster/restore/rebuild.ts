@@ -14,6 +14,7 @@ export const FILL = 'rebuild';
 const INSTALLED = 'installed';
 
 const AFTER_THE_DATA = 'living-with-it';
+const SAFEGUARDS = ['living-with-it/backups', 'living-with-it/alerts'];
 const BEGIN = ['restore-blank', 'renew-issue'];
 
 /** The steps that bring the data back. */
@@ -47,6 +48,7 @@ export function rebuild(operator: Operator, progress: DoneKeys, options: Rebuild
       ),
   });
   const stage = titled.bind(undefined, operator);
+  const isSafeguard = ({ chapter }: Step) => SAFEGUARDS.includes(chapter);
   const emptyCluster = [
     stage(
       'Make sure that the old cluster is gone',
@@ -68,7 +70,8 @@ export function rebuild(operator: Operator, progress: DoneKeys, options: Rebuild
           ),
         ]
       : []),
-    stage('Switch backups and alerts on', install(after)),
+    stage('Switch backups and alerts on', install(after.filter(isSafeguard))),
+    stage('Install the rest, such as the front door', install(after.filter(step => !isSafeguard(step)))),
   );
 }
 

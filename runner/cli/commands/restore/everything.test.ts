@@ -36,6 +36,7 @@ test('a restore lists its stages, and erases no machine that is not named', asyn
     'Bring the volumes and etcd back:',
     'Create a new repository:',
     'Switch backups and alerts on:',
+    'Install the rest, such as the front door:',
   ]);
   assert.match((await restore()).stderr, /--destroy n1/);
   assert.ok(!existsSync(paths.restoring));

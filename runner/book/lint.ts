@@ -10,6 +10,7 @@ import { type CompiledBook, readBook } from './compile.ts';
 import { type Finding, sortFindings } from './finding.ts';
 import { type GlossaryTerm, readGlossary, termId } from './glossary.ts';
 import { hookFindings } from './hooks.ts';
+import { includedFindings } from './included.ts';
 import { placeNotes } from './notes.ts';
 import { pagesOf } from './outline.ts';
 import { isRead } from './parse.ts';
@@ -92,6 +93,7 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
       ...turnFindings(book.manifest),
       ...drillFindings(book.manifest),
       ...hookFindings(book.outline.hooks, book.manifest.hooks),
+      ...includedFindings(book.outline, book.manifest.steps),
       ...routeFindings(book.outline.routes, book.manifest),
       ...procedureFindings(book.outline.procedures, book.manifest.steps),
     ]),

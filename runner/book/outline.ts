@@ -1,6 +1,7 @@
 /** The book's parts and chapters in reading order, from `content/book.yaml`, or by name for a folder without one. */
 
 import { parseDocument } from 'yaml';
+import type { Place } from '../../base/errors.ts';
 import type { Finding } from './finding.ts';
 import type { WrittenHooks } from './hooks.ts';
 import { type Repository, repositoryOf } from './repository.ts';
@@ -33,7 +34,7 @@ export interface Outline {
   routes?: WrittenRoutes;
   retired?: Record<string, string>;
   equivalent?: Record<string, string>;
-  included?: Record<string, string[]>;
+  included?: { steps: Record<string, string[]>; place: Place };
   repository?: Repository;
   findings: Finding[];
 }
@@ -80,7 +81,7 @@ export function outlineFromYaml(yaml: string, file: string, files: readonly stri
   const repository = written.repository ? repositoryOf(written.repository) : undefined;
   return {
     title: written.title ?? '',
-    ...(written.included && { included: written.included }),
+    ...(written.included && { included: { steps: written.included, place: placeOf('included') } }),
     ...(written.equivalent && { equivalent: written.equivalent }),
     ...(written.retired && { retired: written.retired }),
     ...(written.hooks && { hooks: { steps: written.hooks, place: placeOf('hooks') } }),

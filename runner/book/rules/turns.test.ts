@@ -69,6 +69,13 @@ test('a procedure names steps, and one that must be asked for needs no turn', as
   ]);
 });
 
+test('`included` names pages and steps', async t => {
+  assert.deepEqual(
+    (await found(t, [step('a', 'true', 'on="all"')], 'included: { no/where: [a, b] }')).sort(),
+    ['`included` names `b`, which is no step', '`included` names `no/where`, which is no page'],
+  );
+});
+
 test('the former flags mean the same as `when`, and no declaration changes a digest', () => {
   const compiled = (meta: string) => compileChapter(step('s', 'true', `on="all" ${meta}`), 'c.mdx');
   for (const meta of ['several dhcp', 'when="dhcp several"'])

@@ -1,5 +1,5 @@
 /** The buttons of an exercise, the symptom, and the tally. Its two steps have no controls of their own. */
-import type { ExerciseState } from '../../runner/events.ts';
+import { type ExerciseState, isGood } from '../../runner/events.ts';
 import { exerciseWords } from '../../runner/progress.ts';
 import { h, setText, show, withCode } from './dom.ts';
 import { ask } from './runner.ts';
@@ -96,7 +96,7 @@ export class KfsExercise extends HTMLElement {
     const digest = this.querySelector<HTMLElement>(`[data-step="${step}"]`)?.dataset.digest ?? '';
     const subject = store.cellsOf(step)[0]?.subject ?? '';
     const result = await ask({ type: 'run', step, subject, digest, mode }, say);
-    if (result && !['done', 'proven'].includes(result.outcome)) say(`Not yet: ${result.reason}`);
+    if (result && !isGood(result.outcome)) say(`Not yet: ${result.reason}`);
   }
 }
 

@@ -9,7 +9,7 @@
 import type { ErrorCode } from '../../base/errors.ts';
 import type { Span, StepKind, Trouble } from '../book/manifest.ts';
 import type { Health } from '../cluster/health/model.ts';
-import type { Cell, JournalEvent, RunMode } from '../events.ts';
+import type { Cell, JournalEvent, Outcome, RunMode } from '../events.ts';
 import type { LabPreparation, LabSwitch } from '../lab/messages.ts';
 import type { CertificateSummary } from '../pki/summary.ts';
 import type {
@@ -135,7 +135,7 @@ export type ClientMessage =
 
 /** What `reply.value` holds, by the type that was asked. */
 export interface Replies {
-  run: { run: string; outcome: string; reason: string };
+  run: { run: string; outcome: Outcome; reason: string };
   series: { id: number };
   'series.check': { id: number };
   'series.preview': { destroying: { step: string; subject: string; destroys: string }[] };

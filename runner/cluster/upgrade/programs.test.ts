@@ -112,6 +112,18 @@ test('a step that this edition has added runs, if the reader has passed its plac
   assert.deepEqual(await ranAfter('base-carrier'), []);
 });
 
+test('a changed step gets the new step that it needs', async () => {
+  const { manifest } = old.core.book;
+  const steps = manifest.steps
+    .filter(({ id }) => id !== 'scale-blocklist')
+    .map(step => (step.id === 'scale-single' ? { ...step, digest: 'earlier' } : step));
+  const earlier = new Simulation({ ...manifest, steps }, today);
+  await earlier.run({ what: [], to: 'scale-single' });
+  const { stage, operator } = attempt(earlier.under(today, manifest), today);
+  assert.equal(await stage.run(), undefined);
+  assertOrder(operator.asked, 'scale-blocklist', 'scale-single');
+});
+
 test('a patch drains nothing', async () => {
   const { stage, operator } = attempt(up.cluster, planOf({ kubernetes: '1.37.1' }));
   assert.equal(await stage.run(), undefined);

@@ -35,24 +35,26 @@ export function workOf(book: Book, cells: Cells, changes: Change[], adds = false
   );
   const needs = chosen.flatMap(({ step, subject }) => cells.unproven(book.step(step)!, subject));
   const keys = new Set([...chosen, ...needs.filter(ref => latest(cells.folded(ref)))].map(keyOf));
-  for (const cell of adds ? passedBy(book, cells) : [])
+  for (const cell of adds ? additions(book, cells, needs) : [])
     if (cells.unmet(book.step(cell.step)!, cell.subject, ref => keys.has(keyOf(ref))).length === 0)
       keys.add(keyOf(cell));
   return cells.all().filter(cell => keys.has(keyOf(cell)));
 }
 
-/** The settings that a machine never got, although the reader has come further in their chapter. */
-function passedBy(book: Book, cells: Cells): Cell[] {
+/** The settings that were never made, although other work `needs` them, or a machine has come further in their chapter. */
+function additions(book: Book, cells: Cells, needs: CellRef[]): Cell[] {
   const all = cells.all();
+  const needed = new Set(needs.map(keyOf));
   return all.filter((cell, index) => {
     const step = book.step(cell.step)!;
     const isChoice = step.destroys || step.handsMs || step.either || step.example || step.notRun;
-    if (cell.status !== 'todo' || step.kind !== 'step' || step.on === 'workstation' || isChoice) return false;
+    if (cell.status !== 'todo' || step.kind !== 'step' || isChoice || !belongs(cells, step, cell))
+      return false;
     const isFurther = (other: Cell) =>
       other.subject === cell.subject &&
       book.step(other.step)!.chapter === step.chapter &&
       latest(cells.folded(other));
-    return belongs(cells, step, cell) && all.slice(index + 1).some(isFurther);
+    return needed.has(keyOf(cell)) || (step.on !== 'workstation' && all.slice(index + 1).some(isFurther));
   });
 }
 

@@ -110,7 +110,7 @@ const modelDevices = ({ controller, card, hasSpareCard }: Model, mac: string): s
   [
     'VGA',
     ...(controller === 'nvme' ? [] : [controller]),
-    ...(hasSpareCard ? [`${card},id=spare,mac=02${mac.slice(2)},addr=8`] : []),
+    ...(hasSpareCard ? [`${card},id=spare,mac=02${mac.slice(2)},addr=a`] : []),
   ].flatMap(device => ['-device', device]);
 
 /** The time in UTC, so many hours and days from now, as QEMU reads it. */

@@ -28,6 +28,7 @@ import { placeOf, writtenFiles } from './components/site/written-files.ts';
 import { readBook } from './runner/book/compile.ts';
 import { readBenchmark } from './runner/cis/controls.ts';
 import { planJsonSchema } from './runner/plan/schema.ts';
+import { requirementsOf } from './runner/publish/release/requirements.ts';
 
 const site = siteSettings();
 const read = await readBook(site.book);
@@ -43,6 +44,7 @@ const shown = {
   ports: openedPorts(read.manifest),
   loopback: loopbackPorts(read.chapters.map(({ parsed }) => parsed.source)),
   times: readTimes(site.book, read.manifest),
+  requirements: requirementsOf(site.book, read.manifest),
   benchmark: readBenchmark(site.book),
   repository: read.outline.repository,
   sources: Object.fromEntries(read.chapters.map(({ page }) => [page.slug, page.file])),

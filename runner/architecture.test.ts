@@ -74,7 +74,7 @@ const MAY_IMPORT: Record<string, string[]> = {
     'runner/cluster',
     'runner/lab',
   ],
-  'runner/publish': [...ENGINE, 'runner/server', 'lab', 'software'],
+  'runner/publish': [...ENGINE, 'runner/server', 'runner/lab', 'lab', 'software'],
   'components/browser': ['runner/protocol', 'runner/events.ts', 'runner/progress.ts'],
   'components/build': ['runner/book'],
 };

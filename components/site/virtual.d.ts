@@ -17,5 +17,6 @@ declare module 'virtual:book' {
   export const downloads: import('../../runner/publish/downloads.ts').Downloads;
   export const commands: import('./commands.ts').CommandEntry[];
   export const planFields: import('./plan-fields.ts').PlanField[];
+  export const requirements: import('../../runner/publish/release/requirements.ts').Requirement[];
   export const times: import('./times.ts').Times | undefined;
 }

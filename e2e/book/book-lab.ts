@@ -1,5 +1,5 @@
 /** A book on a machine of the lab, in a state directory of its own: for suites that treat it badly and look after. */
-import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process';
+import { execFile, spawn, spawnSync } from 'node:child_process';
 import { appendFileSync, closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -54,12 +54,6 @@ export interface Ended {
   output: string;
 }
 
-interface Started {
-  child: ChildProcess;
-  ended: Promise<Ended>;
-  output: () => string;
-}
-
 export class BookLab {
   readonly state: string;
   readonly paths: ReturnType<typeof statePaths>;
@@ -82,12 +76,7 @@ export class BookLab {
     return up.status === 0 ? this.kfs('run', '--to', 'plan') : up;
   }
 
-  /** A command of `kfs`, started and left to the caller; `output` is what it has printed so far. */
-  start(...args: string[]): Started {
-    return this.#start(KFS, args);
-  }
-
-  #start(program: string, args: string[]): Started {
+  #execute(program: string, args: string[]): Promise<Ended> {
     appendFileSync(this.log, `\n$ kfs ${args.join(' ')}\n`);
     const from = readFileSync(this.log).length;
     const log = openSync(this.log, 'a');
@@ -98,22 +87,21 @@ export class BookLab {
     });
     closeSync(log);
     const output = () => readFileSync(this.log).subarray(from).toString();
-    const ended = new Promise<Ended>((resolve, reject) => {
+    return new Promise<Ended>((resolve, reject) => {
       child.once('error', error => error.name !== 'AbortError' && reject(error));
       child.once('close', code => {
         resolve({ status: code ?? 137, output: output() });
       });
     });
-    return { child, ended, output };
   }
 
   kfs(...args: string[]): Promise<Ended> {
-    return this.start(...args).ended;
+    return this.#execute(KFS, args);
   }
 
   /** The same with the program of another checkout. */
   kfsOf(checkout: string, ...args: string[]): Promise<Ended> {
-    return this.#start(join(checkout, 'kfs'), args).ended;
+    return this.#execute(join(checkout, 'kfs'), args);
   }
 
   /** Runs chapters or steps as a reader does who has said yes to everything. */

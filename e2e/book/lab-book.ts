@@ -34,8 +34,18 @@ export const labBookSuite: Suite = {
   minutes: 60,
   needs: NFS,
   about:
-    "the book on a lab machine to its end, with --prove, then --twice; what nothing has changed for is restored (--full: from an empty disk, every check after the reboot and the power cut, then Kubernetes' own tests, the CIS benchmark, the secrets)",
+    'the book on a lab machine to its end, with --prove, then --twice; what nothing has changed for is restored',
   run: inLab(context => inFreshLab('lab-book', context, state => bookInLab(state, context))),
+};
+
+export const oneMachineSuite: Suite = {
+  ...labBookSuite,
+  name: 'one-machine',
+  scope: 'full',
+  minutes: 90,
+  about:
+    "lab-book from an empty disk, with every check after the reboot and the power cut, Kubernetes' own tests, the CIS benchmark, and the secrets",
+  run: context => labBookSuite.run({ ...context, full: true, fresh: true }),
 };
 
 /** The lab writes the plan, so the run that proves begins below the step that would have written it. */

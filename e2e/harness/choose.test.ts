@@ -9,9 +9,9 @@ const chosen = (names: string[], choice?: Choice) =>
 
 test('nothing named means the quick suites, --full all, and a name that one alone', () => {
   assert.deepEqual(chosen([]), ['style', 'book', 'record', 'types', 'browser', 'first-pages', 'unit']);
-  assert.equal(chosen([], { full: true }).length, SUITES.length);
+  assert.equal(chosen([], { full: true, with: ['lab-book'] }).length, SUITES.length);
   assert.deepEqual(chosen(['slow', 'unit'], { full: true }), ['unit', 'slow']);
-  assert.deepEqual(chosen([], { scope: ['book'] }), ['lab-book', 'headless']);
+  assert.deepEqual(chosen([], { scope: ['book'] }), ['lab-book']);
   assert.deepEqual(chosen([], { with: ['slow'] }), [...chosen([]), 'slow']);
 });
 
@@ -24,11 +24,22 @@ test('a suite that does not exist is a mistake on the command line, and the name
 test('--only leaves out every suite without such a test, and is a mistake if that leaves none', () => {
   assert.deepEqual(chosen([], { only: 'harness/choose', full: true }), ['unit']);
   assert.deepEqual(chosen([], { only: 'lab/lab.test' }), ['lab']);
-  assert.deepEqual(chosen(['mistakes', 'killed', 'aged'], { only: 'etcd' }), ['mistakes', 'killed']);
+  assert.deepEqual(chosen(['mistakes', 'aged'], { only: 'etcd' }), ['mistakes']);
   assert.throws(() => chosen([], { only: 'no-such-thing', full: true }), { code: 'usage' });
   assert.throws(() => chosen(['unit'], { only: 'run.spec' }), {
     next: 'run kfs test browser --only run.spec',
   });
+});
+
+test('the name of a former suite leads to its successors', () => {
+  assert.deepEqual(chosen(['headless', 'killed', 'machines']), [
+    'first-pages',
+    'lab-book',
+    'slow',
+    'databases',
+    'three',
+  ]);
+  assert.deepEqual(chosen(['upgraded'], { only: 'caddd5e' }), ['second-edition']);
 });
 
 test('every test file belongs to a suite', () => {

@@ -9,6 +9,14 @@ export interface Choice {
   only?: string;
 }
 
+/** The names of earlier editions' suites, each with those that do its work now. */
+const FORMER = new Map([
+  ['headless', ['first-pages', 'lab-book']],
+  ['machines', ['three', 'databases']],
+  ['killed', ['slow']],
+  ['upgraded', ['first-edition', 'second-edition', 'third-edition']],
+]);
+
 /** The suites that are named and those of the scopes; without either, the quick ones. `only` narrows the choice. */
 export function chooseSuites(
   suites: Suite[],
@@ -16,7 +24,7 @@ export function chooseSuites(
   choice: Choice = {},
   reports: string[] = [],
 ): Suite[] {
-  const named = [...names, ...(choice.with ?? [])];
+  const named = [...names, ...(choice.with ?? [])].flatMap(name => FORMER.get(name) ?? name);
   const known = suites.map(({ name }) => name);
   const unknown = named.filter(name => ![...known, ...reports].includes(name));
   if (unknown.length > 0) {
@@ -40,6 +48,7 @@ export function chooseSuites(
 
 /** Whoever asks for a file needn't know whether it needs a lab. */
 function defaultScopes({ full, only }: Choice): string[] {
-  if (full) return ['quick', 'lab', 'book', 'full'];
+  // At its full length, the scope `book` is the suite `one-machine`.
+  if (full) return ['quick', 'lab', 'full'];
   return only === undefined ? ['quick'] : ['quick', 'lab'];
 }

@@ -2,15 +2,37 @@
 import { join } from 'node:path';
 import { CHECKOUT } from '../../runner/state.ts';
 import { type Choice, chooseSuites } from './choose.ts';
+import { readRequirements } from './release.ts';
 import { type RunOptions, runSuites } from './run.ts';
 import { runCommand } from './suite.ts';
 import { SUITES } from './suites.ts';
-import { listOf, summaryOf } from './summary.ts';
+import { dueOf, listOf, summaryOf } from './summary.ts';
 
 /** A report, which can be named like a suite. It counts as no test, because new advisories appear without any change here. */
 const FAULTS = 'faults';
 
-export const listSuites = (): string => listOf(SUITES);
+export const listSuites = async (): Promise<string> => listOf(SUITES, await readRequirements());
+
+/** Runs the suites that haven't passed for the present content, or those of them that are named. */
+export async function runRelease(
+  names: string[],
+  options: RunOptions,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const named = names.length > 0 ? chooseSuites(SUITES, names) : SUITES;
+  const due = async () =>
+    (await readRequirements()).flatMap(({ suite, isMet }) =>
+      SUITES.filter(({ name }) => name === suite && !isMet),
+    );
+  const before = await due();
+  process.stdout.write(dueOf(before));
+  const chosen = before.filter(suite => named.includes(suite));
+  if (chosen.length === 0) return before.length === 0;
+  const results = await runSuites(chosen, options, signal);
+  const left = await due();
+  process.stdout.write(`\n${dueOf(left)}${signal.aborted ? '' : summaryOf(results)}`);
+  return left.length === 0;
+}
 
 /** Resolves with whether everything has passed. */
 export async function runTests(

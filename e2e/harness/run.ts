@@ -3,14 +3,16 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { formatError } from '../../base/errors.ts';
 import { ensurePackages } from '../../base/host-packages.ts';
+import type { Requirement } from '../../runner/publish/release/requirements.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { beginBeside } from './beside.ts';
-import { cleanCommit, isLong, LAST_PASSED, notePassed } from './last-passed.ts';
 import { WORKSTATION } from './packages.ts';
+import { isLong, noteResult, readRequirements } from './release.ts';
 import { runSuite, type SuiteResult } from './run-suite.ts';
 import { failure, outputFolder, type Suite } from './suite.ts';
 
 export interface RunOptions {
+  release?: boolean;
   full?: boolean;
   fresh?: boolean;
   keep?: boolean;
@@ -21,12 +23,17 @@ export interface RunOptions {
 
 const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
+/** A short suite changes no file of the checkout, unless it runs for a release. */
+const isNoted = (suite: Suite, { only, release = false }: RunOptions): boolean =>
+  only === undefined && (release || isLong(suite));
+
 export async function runSuites(
   suites: Suite[],
   options: RunOptions,
   signal: AbortSignal,
 ): Promise<SuiteResult[]> {
   const deadline = Date.now() + (options.within ?? Infinity) * 60_000;
+  const requirements = suites.some(suite => isNoted(suite, options)) ? await readRequirements() : [];
   const packages = new Set([...WORKSTATION, ...suites.flatMap(({ needs = [] }) => needs)]);
   await ensurePackages([...packages], say).catch(error => say(formatError(error)));
   const results: SuiteResult[] = [];
@@ -37,7 +44,7 @@ export async function runSuites(
       if (signal.aborted) break;
       if (suite.beside && suite !== scope.at(-1) && availableParallelism() > 1 && Date.now() < deadline)
         beside.push(runBeside(suite, options, deadline, signal));
-      else results.push(await runHere(suite, options, deadline, signal));
+      else results.push(await runHere(suite, options, deadline, signal, requirements));
     }
     for (const finish of beside) results.push(await finish());
   }
@@ -49,13 +56,20 @@ async function runHere(
   options: RunOptions,
   deadline: number,
   signal: AbortSignal,
+  requirements: Requirement[],
 ): Promise<SuiteResult> {
   const { only: filter, full, fresh, keep } = options;
-  const commit = isLong(suite) && filter === undefined ? await cleanCommit(CHECKOUT) : undefined;
+  const { name, minutes = 0 } = suite;
+  // A shorter suite may still fit.
+  if (options.release && Date.now() + minutes * 60_000 > deadline)
+    return {
+      name,
+      durationMs: 0,
+      ...failure(`didn't run: it needs about ${minutes} min, which --within doesn't leave`),
+    };
   const context = { output: outputFolder(suite.name), signal, filter, full, fresh: fresh || full, keep };
   const result = await runSuite(suite, context, deadline);
-  if (result.failed === 0 && !signal.aborted && (await notePassed(CHECKOUT, suite.name, commit)))
-    say(`\n${suite.name} has passed at ${commit}. Commit ${LAST_PASSED}, which says so.`);
+  if (isNoted(suite, options) && !signal.aborted) say(await noteResult(result, requirements));
   return result;
 }
 

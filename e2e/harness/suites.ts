@@ -4,22 +4,21 @@ import { CHECKOUT } from '../../runner/state.ts';
 import { agedSuite } from '../aged/suite.ts';
 import { bareSuite, workstationsSuite } from '../bare/suites.ts';
 import { exercisesSuite } from '../book/exercises.ts';
-import { firstPagesSuite, headlessSuite } from '../book/headless.ts';
+import { firstPagesSuite } from '../book/first-pages.ts';
 import { joiningSuite } from '../book/joining.ts';
-import { labBookSuite } from '../book/lab-book.ts';
+import { labBookSuite, oneMachineSuite } from '../book/lab-book.ts';
 import { labBuildSuite } from '../book/lab-build.ts';
 import { labEtcdSuite } from '../book/lab-etcd.ts';
-import { machinesSuite, threeSuite } from '../book/machines.ts';
 import { modelsSuite } from '../book/models.ts';
+import { threeSuite } from '../book/three.ts';
 import { pcSuite, workersSuite } from '../book/workers.ts';
 import { byHandSuite } from '../by-hand/suite.ts';
-import { killedSuite } from '../killed/suite.ts';
 import { applicationsSuite } from '../living/applications.ts';
 import { badDaysSuite } from '../living/bad-days.ts';
 import { restoredSuite } from '../living/restored.ts';
 import { rollingSuite } from '../living/rolling.ts';
 import { mistakesSuite } from '../mistakes/suite.ts';
-import { upgradedSuite } from '../upgraded/suite.ts';
+import { EDITION_SUITES } from '../upgraded/suite.ts';
 import { VOLUME_SUITES } from '../volumes/suites.ts';
 import { browserSuite } from './browser.ts';
 import { FILES } from './files.ts';
@@ -128,8 +127,8 @@ export const SUITES: Suite[] = [
   ),
 
   labBookSuite,
-  headlessSuite,
 
+  oneMachineSuite,
   unitSuite(
     {
       name: 'slow',
@@ -152,7 +151,6 @@ export const SUITES: Suite[] = [
   ),
   workstationsSuite,
   ...VOLUME_SUITES,
-  machinesSuite,
   threeSuite,
   byHandSuite,
   joiningSuite,
@@ -161,11 +159,10 @@ export const SUITES: Suite[] = [
   pcSuite,
   exercisesSuite,
   mistakesSuite,
-  killedSuite,
   agedSuite,
   restoredSuite,
   badDaysSuite,
   rollingSuite,
   applicationsSuite,
-  upgradedSuite,
+  ...EDITION_SUITES,
 ];

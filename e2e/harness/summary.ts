@@ -1,22 +1,32 @@
 /** The texts of `kfs test`: the list of suites, and the summary of a run. */
 import { styleText } from 'node:util';
 import { duration } from '../../base/duration.ts';
+import { readPasses } from '../../runner/publish/release/passes.ts';
+import type { Requirement } from '../../runner/publish/release/requirements.ts';
 import { CHECKOUT } from '../../runner/state.ts';
-import { isLong, readLastPassed } from './last-passed.ts';
+import { isLong } from './release.ts';
 import type { SuiteResult } from './run-suite.ts';
 import type { Counts, Suite } from './suite.ts';
 
 /** Of a suite's failures. */
 const MOST_NAMED = 20;
 
-export function listOf(suites: Suite[]): string {
-  const commits = readLastPassed(CHECKOUT);
+export function listOf(suites: Suite[], requirements: Requirement[]): string {
+  const passes = readPasses(CHECKOUT);
   return suites
     .map(suite => {
-      const passed = isLong(suite) ? ` (last passed: ${commits[suite.name] ?? 'unknown'})` : '';
-      return `${suite.name.padEnd(11)} ${suite.scope.padEnd(5)}  ${suite.about}${passed}\n`;
+      const { name, scope, about } = suite;
+      const due = requirements.some(one => one.suite === name && !one.isMet) ? ', due for the release' : '';
+      const passed = isLong(suite) || due ? ` (last passed: ${passes[name]?.day ?? 'unknown'}${due})` : '';
+      return `${name.padEnd(14)} ${scope.padEnd(5)}  ${about}${passed}\n`;
     })
     .join('');
+}
+
+export function dueOf(suites: Suite[]): string {
+  if (suites.length === 0) return 'Nothing is left to run: every suite of the release has passed.\n';
+  const time = duration(suites.reduce((sum, { minutes = 0 }) => sum + minutes * 60_000, 0));
+  return `The release still needs about ${time}: ${suites.map(({ name }) => name).join(', ')}\n`;
 }
 
 const inWords = ({ passed, failed, skipped }: Counts): string =>
@@ -25,7 +35,7 @@ const inWords = ({ passed, failed, skipped }: Counts): string =>
 /** The last line is read by continuous integration: `N passed, N failed`. */
 export function summaryOf(results: SuiteResult[]): string {
   const lines = results.flatMap(({ name, durationMs, failures = [], ...counts }) => [
-    `${styleText(counts.failed > 0 ? 'red' : 'green', `${name.padEnd(11)} ${inWords(counts)}`)}  ${styleText('dim', duration(durationMs))}`,
+    `${styleText(counts.failed > 0 ? 'red' : 'green', `${name.padEnd(14)} ${inWords(counts)}`)}  ${styleText('dim', duration(durationMs))}`,
     ...failures.slice(0, MOST_NAMED).map(line => `  ${line}`),
   ]);
   const sum = (key: keyof Counts) => results.reduce((total, result) => total + result[key], 0);

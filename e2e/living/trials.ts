@@ -91,7 +91,7 @@ export class Household {
   }
 }
 
-function succeeded({ status, output }: Ended): string {
+export function succeeded({ status, output }: Ended): string {
   if (status === 0) return output;
   throw new Error(`status ${status}:\n${output.split('\n').slice(-LAST_LINES).join('\n')}`);
 }

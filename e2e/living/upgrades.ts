@@ -1,35 +1,19 @@
 /** The trials of the suite `rolling` that upgrade: three machines with ledgers, built with the former versions. */
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { compileBook } from '../../runner/book/compile.ts';
-import type { Step } from '../../runner/book/manifest.ts';
 import { VERSIONS } from '../../runner/plan/versions.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { loadFormer } from '../../software/former.ts';
 import { asRoot } from '../book/as-root.ts';
+import { shortestWay } from '../book/shortest-way.ts';
 import { putIn } from '../upgraded/mine.ts';
 import { type Household, lacking } from './trials.ts';
 
 const MACHINES = ['n1', 'n2', 'n3'];
 const FORMER = Object.fromEntries(loadFormer().map(({ name, version }) => [name, version]));
-const LEDGERS = 'many-machines/scale-out-ledger';
 
-/** The lab's choices among alternatives. */
-const CHOSEN = ['software-build', 'trust-copies-rehearsed'];
-const LEFT_OUT = /proof-(conformance|recovery|first-week)$/;
-
-function isNeeded({ id, kind, page, either, drill, example, lesson, migrates, reboots }: Step): boolean {
-  if (either !== undefined) return CHOSEN.includes(id);
-  const isLesson = kind === 'show' || lesson || reboots || (example && kind === 'event');
-  return !isLesson && !migrates && !LEFT_OUT.test(page) && (!drill || page === LEDGERS);
-}
-
-/** Without the book's lessons and drills, which would take another hour. */
 export async function buildFormer(household: Household): Promise<string[]> {
-  const { steps } = await compileBook(CHECKOUT);
-  const ids = steps
-    .slice(0, steps.findLastIndex(({ page }) => page === LEDGERS) + 1)
-    .filter(isNeeded)
-    .map(({ id }) => id);
+  const ids = shortestWay(await compileBook(CHECKOUT), 'drill-pauses', MACHINES.length);
   await household.kfs('lab', 'up', '--closed', '--no-power');
   await household.kfs('plan', 'add', '2');
   await household.kfs('lab', 'up', '--closed', '--no-power');

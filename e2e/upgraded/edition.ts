@@ -1,30 +1,33 @@
 /** The editions of the book that count as released, from the history of this checkout. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
 import { CHECKOUT } from '../../runner/state.ts';
 
 export interface Edition {
+  /** Of its suite. */
+  name: string;
   commit: string;
+  minutes: number;
   /** The size of the system disks, in GiB. */
   disk: string;
-  /** Whether this edition builds three machines. Otherwise it builds one, and today's adds two. */
-  hasThree: boolean;
-  /** What `kfs run` must announce before it begins to bring such a cluster along. */
-  announces: RegExp[];
+  /** How many machines it builds, and how many the cluster has when today's edition is done. */
+  machines: [number, number];
   /** For an edition whose own programs can't be built anymore: changes its book, so that it works with today's. */
   adapt?(folder: string): void;
 }
 
 export const EDITIONS: Edition[] = [
+  { name: 'third-edition', commit: '8afd7c4', minutes: 35, disk: '32', machines: [1, 1] },
   // On several machines, it shortened the timeouts of Ceph and Kubernetes, and mounted a volume with a script.
-  { commit: 'caddd5e', disk: '32', hasThree: true, announces: [/finished steps run again/] },
+  { name: 'second-edition', commit: 'caddd5e', minutes: 130, disk: '32', machines: [3, 3] },
   // It made no partitions for the monitor and a second system, and on a disk of this size today's installer doesn't either.
   {
+    name: 'first-edition',
     commit: 'f44f03d',
+    minutes: 110,
     disk: '20',
-    hasThree: false,
-    announces: [/finished steps run again/, /Your data stays: os-install/],
+    machines: [1, 3],
     adapt: allowHelperPods,
   },
 ];
@@ -36,7 +39,13 @@ export const isHere = ({ commit }: Edition): boolean =>
 export function unpack({ commit, adapt }: Edition, folder: string): void {
   const archive = execaSync('git', ['archive', commit], { cwd: CHECKOUT, encoding: 'buffer' });
   execaSync('tar', ['--extract', '--directory', folder], { input: archive.stdout });
-  adapt?.(folder);
+  (adapt ?? useTodaysBuilder)(folder);
+}
+
+/** Debian no longer has all the packages of its builder. */
+function useTodaysBuilder(folder: string): void {
+  const file = 'software/builder/packages.ts';
+  copyFileSync(join(CHECKOUT, file), join(folder, file));
 }
 
 /** Its provisioner gave helper pods their capabilities unasked. Today's needs an option for that. */

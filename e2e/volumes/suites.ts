@@ -2,8 +2,11 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { statePaths } from '../../runner/state.ts';
+import { assignAddresses } from '../book/addresses.ts';
 import { oneTest, runBook } from '../book/book-run.ts';
 import { onCluster } from '../book/cluster.ts';
+import { figure } from '../book/figures.ts';
+import { whileWriting } from '../book/growing.ts';
 import { addMachines } from '../book/power-on.ts';
 import { holds } from '../book/trial.ts';
 import { type Counts, failure, runCommand, type Suite } from '../harness/suite.ts';
@@ -11,6 +14,9 @@ import { describe, judge } from './ginkgo.ts';
 import { race } from './racing.ts';
 
 const STORAGE = 'one-machine/storage';
+
+/** Three machines share the API's address. The step after this one interrupts the API on purpose. */
+const GROWN = 'scale-holder';
 
 const TRIALS = {
   killed: 'a driver that is killed after any command loses and leaks nothing',
@@ -92,12 +98,18 @@ export const VOLUME_SUITES: Suite[] = [
     name: 'databases',
     scope: 'full',
     minutes: 120,
-    about: 'PostgreSQL and SQLite on three machines keep every commit through five faults',
-    run: onCluster('databases', (state, { signal }) => [
+    about:
+      'a cluster grows to three machines, where PostgreSQL and SQLite keep every commit through five faults',
+    run: onCluster('databases', (state, { signal, output }) => [
       () => addMachines(state, ['2'], [], signal),
-      () => runBook(state, ['--to', 'scale-ledger-leaves', '--prove', '--destroy', 'n2', 'n3'], signal),
+      () =>
+        whileWriting(state, figure(output, 'growing'), () =>
+          runBook(state, ['--to', GROWN, '--prove', '--destroy', 'n2', 'n3'], signal),
+        ),
+      () => runBook(state, ['--from', GROWN, '--to', 'scale-ledger-leaves', '--prove'], signal),
       () => neverTwoMounts(state, signal),
       ...trialsOf('databases.sh', FAULTS, state, signal),
+      () => assignAddresses(state, ['n1', 'n2', 'n3'], signal),
     ]),
   },
 ];

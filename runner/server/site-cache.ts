@@ -32,18 +32,13 @@ const MAKERS = [
   'styles',
   'public',
   'package-lock.json',
-  'base/duration.ts',
-  'runner/book',
-  'runner/cli',
-  'runner/cluster/health',
-  'runner/events.ts',
-  'runner/plan',
-  'runner/progress.ts',
-  'runner/protocol',
-  // The pages show files of these.
-  'runner/install',
-  'runner/pki',
+  // The pages show files of the program, and say which suites have passed with it.
+  'kfs',
+  'base',
+  'runner',
+  'lab',
   'software',
+  'e2e',
 ];
 const KEEP = 3;
 /** Written last: a build without it was cut short. */

@@ -23,27 +23,33 @@ export function register(program: Command): void {
       new Option('--scope <scope...>', 'run the suites of these scopes').choices(['quick', 'lab', 'book']),
     )
     .option('--full', 'run all suites, or the named ones at their full length (npm run test:full)')
+    .addOption(
+      new Option(
+        '--release',
+        "run the suites of a release that haven't passed for the present content",
+      ).conflicts(['scope', 'full', 'with', 'only']),
+    )
     .option('--with <suite...>', 'also run these suites')
     .option('--fresh', 'run lab-book from an empty disk, instead of restoring saved chapters')
     .option('--within <minutes>', "fail the suites that haven't ended after this time", minutes)
     .option('--only <text>', 'only test files whose path contains this text')
     .option('--keep', 'leave the lab of a suite that runs the book, to look at its machines')
-    .option('--list', 'list the suites, with the commit at which each long one last passed')
+    .option('--list', 'list the suites, with the day on which each long one last passed')
     .addHelpText('after', HELP)
     .action(async (names: string[], flags, command: Command) => {
-      const { listSuites, runTests } = await import('../../../e2e/harness/main.ts');
+      const { listSuites, runRelease, runTests } = await import('../../../e2e/harness/main.ts');
       if (flags.list) {
         const { SUITES } = await import('../../../e2e/harness/suites.ts');
         return printResult(
           globals(command),
           { suites: SUITES.map(({ name, scope }) => ({ name, scope })) },
-          listSuites().trimEnd(),
+          (await listSuites()).trimEnd(),
         );
       }
       if (globals(command).json) return printVerdict();
       const interrupt = new AbortController();
       process.once('SIGINT', () => interrupt.abort()).once('SIGTERM', () => interrupt.abort());
-      const passed = await runTests(names, flags, interrupt.signal);
+      const passed = await (flags.release ? runRelease : runTests)(names, flags, interrupt.signal);
       process.exitCode = interrupt.signal.aborted ? EXIT.interrupted : passed ? EXIT.ok : EXIT.failed;
     });
 }

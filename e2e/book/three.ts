@@ -1,51 +1,15 @@
-/**
- * Slow: a cluster of three, with the drills in which each machine fails. It grows from one machine, or has all three from
- * the beginning. In the end, nothing is left to do.
- */
+/** Slow: a cluster of three, with the drills in which each machine fails. In the end, nothing is left to do. */
 import { join } from 'node:path';
 import { type Counts, NOTHING, type Suite } from '../harness/suite.ts';
-import { assignAddresses } from './addresses.ts';
 import { inLab } from './book-lab.ts';
 import { oneTest, runBook, succeeds, untilFailure } from './book-run.ts';
-import { onCluster } from './cluster.ts';
-import { figure } from './figures.ts';
 import { inFreshLab } from './fresh-lab.ts';
-import { whileWriting } from './growing.ts';
 import { longApiPauses, measuredIn } from './measured.ts';
 import { countStrayPackets, strayPackets } from './outside.ts';
 import { addMachines } from './power-on.ts';
 import { holds } from './trial.ts';
 
 const SECOND_AND_THIRD = ['n2', 'n3'];
-
-/** Three machines share the API's address. The step after this one interrupts the API on purpose. */
-const GROWN = 'scale-holder';
-
-export const machinesSuite: Suite = {
-  name: 'machines',
-  scope: 'full',
-  minutes: 170,
-  about: 'a cluster grows from one machine to three, and loses each of them in turn',
-  run: onCluster('machines', (state, { signal, output }) => {
-    const record = join(output, 'record.json');
-    return [
-      () => addMachines(state, [String(SECOND_AND_THIRD.length)], [], signal),
-      () => countStrayPackets(state, signal).then(() => NOTHING),
-      () =>
-        whileWriting(state, figure(output, 'growing'), () =>
-          runBook(state, ['--to', GROWN, '--prove', '--destroy', ...SECOND_AND_THIRD], signal),
-        ),
-      () => runBook(state, ['--from', GROWN, '--prove'], signal),
-      () => assignAddresses(state, ['n1', ...SECOND_AND_THIRD], signal),
-      // Before the next run, which measures again when the drills are long over.
-      () => writeRecord(state, record, signal),
-      () => runBook(state, [], signal),
-      () => runBook(state, ['--twice'], signal),
-      () => apiWasThere(record, signal),
-      ...staysSafe(state, signal),
-    ];
-  }),
-};
 
 export const threeSuite: Suite = {
   name: 'three',

@@ -1,0 +1,98 @@
+# The suites that an edition must pass. `kfs test --release` runs them, and the page Times and sizes shows them.
+# A pass holds until one of these changes: a step in `chapters`, the suite's `source` with its imports, or the program.
+# Files under `uses` count only for the suites that name them.
+- suite: bare
+  title: A bare Debian
+  tests: An ordinary user follows the README in a minimal Debian 13, and runs a step.
+  source: e2e/bare/suites.ts
+  chapters: [before]
+  uses: ['{components,pages}/**', astro.config.mjs]
+- suite: one-machine
+  title: One machine
+  tests: The cluster survives a reboot, a power cut, and parts that are broken on purpose. It passes the conformance tests of the chapter Proof.
+  source: e2e/book/lab-book.ts
+  chapters: &all [before, one-machine, many-machines, living-with-it, appendices]
+  uses: [content/cis.yaml]
+- suite: by-hand
+  title: Pasting the steps
+  tests: The steps work without the runner, from one machine to three.
+  source: e2e/by-hand/suite.ts
+  chapters: &several [before, one-machine, many-machines]
+  uses: [content/docs/before/by-hand.mdx]
+- suite: models
+  title: Hardware
+  tests: An emulated office PC, an old server, and a Proxmox guest go from their reports to a healthy etcd. The watchdog restarts the PC.
+  untried: a laptop's lid
+  source: e2e/book/models.ts
+  chapters: &one [before, one-machine]
+- suite: pc
+  title: One disk
+  tests: The office PC joins over the network with its one disk, and runs a pod with a block volume.
+  untried: the drills of Proof on one disk
+  source: e2e/book/workers.ts
+  chapters: *several
+- suite: exercises
+  title: Exercises
+  tests: Each shows its symptom before and after a power cut, and its solution leaves the cluster well.
+  untried: several machines
+  source: e2e/book/exercises.ts
+  chapters: *one
+- suite: three
+  title: Three machines
+  tests: Each fails in six ways, from a power cut to a wrong clock. Nothing is lost when the switch restarts, the router dies, or all lose power.
+  source: e2e/book/three.ts
+  chapters: *all
+- suite: joining
+  title: Joining
+  tests: Two machines join by their power buttons, and the API outlives a power cut. Two more join while the workstation and the first machine are off. A blank machine replaces the first.
+  source: e2e/book/joining.ts
+  chapters: *several
+- suite: workers
+  title: Taking a machine out
+  tests: Four machines join. One of them is replaced, and then removed.
+  source: e2e/book/workers.ts
+  chapters: *several
+- suite: databases
+  title: Block volumes
+  tests: PostgreSQL and SQLite keep every commit through a power cut, a pulled cable, a freeze, a stopped kubelet, and a restart of the switch.
+  source: e2e/volumes/suites.ts
+  chapters: *all
+- suite: applications
+  title: Applications
+  tests: On one machine and on three, a browser's data in Miniflux outlives a power cut, and comes back from the backup. Traefik passes Gateway API's conformance tests for HTTP.
+  untried: phones, and five of those tests, which need an address for each Gateway
+  source: e2e/living/applications.ts
+  chapters: *all
+  uses: [&restore 'runner/{cluster,cli/commands}/restore/**']
+- suite: restored
+  title: Restoring
+  tests: A backup becomes a cluster in a rehearsal, and on three blank machines from an empty workstation. etcd comes back after two of three members have lost their data.
+  untried: new keys on three machines
+  source: e2e/living/restored.ts
+  chapters: *all
+  uses: [*restore]
+- suite: rolling
+  title: Upgrades and maintenance
+  tests: Three machines go from Kubernetes 1.36 to 1.37 and back, and get a new operating system. One returns to its old root after three kinds of failure. They replace a disk, shut down with busy volumes, and renew their certificates 400 days later.
+  untried: a new major version of Debian or Ceph, and a UPS
+  source: e2e/living/rolling.ts
+  chapters: *all
+  uses: [&upgrade 'runner/{cluster,cli/commands}/upgrade/**']
+- suite: third-edition
+  title: The third edition
+  tests: One machine comes along with its data.
+  source: e2e/upgraded/suite.ts
+  chapters: &upgraded [before, one-machine, many-machines, living-with-it/upgrades, living-with-it/renewal]
+  uses: [*upgrade]
+- suite: second-edition
+  title: The second edition
+  tests: Three machines come along with their data.
+  source: e2e/upgraded/suite.ts
+  chapters: *upgraded
+  uses: [*upgrade, content/cis.yaml]
+- suite: first-edition
+  title: The first edition
+  tests: One machine comes along with its data, and two more join.
+  source: e2e/upgraded/suite.ts
+  chapters: *upgraded
+  uses: [*upgrade, content/cis.yaml]

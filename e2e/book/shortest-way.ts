@@ -1,0 +1,23 @@
+/** The steps that build a cluster with the book's examples. The lessons and drills would take another hour. */
+import type { Manifest, Step } from '../../runner/book/manifest.ts';
+import { stepById } from '../../runner/book/order.ts';
+
+const LEDGERS = 'many-machines/scale-out-ledger';
+
+/** The lab's choices among alternatives. */
+const CHOSEN = ['software-build', 'trust-copies-rehearsed'];
+const LEFT_OUT = /proof-(conformance|recovery|first-week)$/;
+
+function isNeeded({ id, kind, page, either, drill, example, lesson, migrates, reboots }: Step): boolean {
+  if (either !== undefined) return CHOSEN.includes(id);
+  const isLesson = kind === 'show' || lesson || reboots || (example && kind === 'event');
+  return !isLesson && !migrates && !LEFT_OUT.test(page) && (!drill || page === LEDGERS);
+}
+
+/** Their ids, from the first page to the step `last`. */
+export const shortestWay = (manifest: Manifest, last: string, machines: number): string[] =>
+  manifest.steps
+    .slice(0, manifest.steps.indexOf(stepById(manifest, last)) + 1)
+    .filter(isNeeded)
+    .filter(({ when, on }) => machines > 1 || !(when || on.startsWith('new')))
+    .map(({ id }) => id);

@@ -1,0 +1,66 @@
+/** The suites that an edition must pass, and whether each has passed for the present steps and program. */
+import { hash } from 'node:crypto';
+import { existsSync, globSync, readFileSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { parse } from 'yaml';
+import { z } from 'zod';
+import { readJson } from '../../../base/json-file.ts';
+import type { Manifest } from '../../book/manifest.ts';
+import { modulesBehind } from '../../lab/checkpoints/program.ts';
+import { type Pass, readPasses } from './passes.ts';
+
+const writtenSchema = z.strictObject({
+  suite: z.string(),
+  title: z.string(),
+  tests: z.string(),
+  untried: z.string().optional(),
+  source: z.string(),
+  chapters: z.array(z.string()),
+  uses: z.array(z.string()).default([]),
+});
+
+export interface Requirement extends z.infer<typeof writtenSchema> {
+  digest: string;
+  lastPass: Pass | undefined;
+  isMet: boolean;
+}
+
+const PROGRAM = ['kfs', '{base,runner,lab,software}/**'];
+const NOT_RUN = /\.md$|\.test\.ts$|_test\.go$|\/(testing|__pycache__)\/|^runner\/publish\/(pdf|release)\//;
+
+/** A book without `content/release.yaml` has none. */
+export function requirementsOf(checkout: string, manifest: Manifest): Requirement[] {
+  const list = join(checkout, 'content/release.yaml');
+  if (!existsSync(list)) return [];
+  const written = z.array(writtenSchema).parse(parse(readFileSync(list, 'utf8')));
+  const filesOf = (patterns: string[]) =>
+    globSync(patterns, { cwd: checkout }).filter(file => !NOT_RUN.test(file) && statSync(join(checkout, file)).isFile());
+  const digestsOf = (files: string[]) =>
+    files.toSorted().map(file => [file, hash('sha256', readFileSync(join(checkout, file)))]);
+  const special = new Set(filesOf(written.flatMap(({ uses }) => uses)));
+  const common = [digestsOf(filesOf(PROGRAM).filter(file => !special.has(file))), dependenciesOf(checkout)];
+  const passes = readPasses(checkout);
+  return written.map(one => {
+    const scripts = `${dirname(one.source)}/!(*.ts)`;
+    const own = [...modulesBehind(filesOf([one.source]), checkout), ...filesOf([scripts, ...one.uses])];
+    const digest = hash('sha256', JSON.stringify([common, digestsOf(own), stepsIn(manifest, one.chapters)]));
+    const lastPass = passes[one.suite];
+    return { ...one, digest, lastPass, isMet: lastPass?.digest === digest };
+  });
+}
+
+/** Without the edition's number, which is chosen after the suites have passed. */
+const dependenciesOf = (checkout: string) =>
+  readJson(
+    join(checkout, 'package.json'),
+    z.object({ dependencies: z.unknown().optional(), optionalDependencies: z.unknown().optional() }),
+    'git restore package.json',
+  );
+
+/** Without headings and line numbers, which change with the prose. */
+function stepsIn({ steps, hooks, procedures, health, equivalent }: Manifest, chapters: string[]): string {
+  const its = steps.filter(({ chapter }) => chapters.some(name => `${chapter}/`.startsWith(`${name}/`)));
+  return JSON.stringify([its, hooks, procedures, health, equivalent], (key, value) =>
+    key === 'place' || key === 'heading' ? undefined : value,
+  );
+}

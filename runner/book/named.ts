@@ -1,9 +1,9 @@
 /** What can be named where steps are meant: a step, a page, a chapter or a part. */
 import type { Manifest, Step } from './manifest.ts';
 
-type Book = Pick<Manifest, 'parts' | 'chapters' | 'steps'>;
+type Contents = Pick<Manifest, 'parts' | 'chapters' | 'steps'>;
 
-export const namesIn = ({ parts, chapters, steps }: Book): string[] => [
+export const namesIn = ({ parts, chapters, steps }: Contents): string[] => [
   ...new Set([
     ...parts.map(part => part.slug),
     ...chapters.flatMap(chapter => chapter.pages.map(page => page.slug)),
@@ -12,7 +12,7 @@ export const namesIn = ({ parts, chapters, steps }: Book): string[] => [
 ];
 
 /** Whether a step is among what is named; nothing named is the whole book. */
-export function isNamed({ chapters }: Book, names: readonly string[]): (step: Step) => boolean {
+export function isNamed({ chapters }: Contents, names: readonly string[]): (step: Step) => boolean {
   const among = new Set(names);
   const partOf = new Map(chapters.map(({ slug, part }) => [slug, part]));
   return ({ id, page, chapter }) =>

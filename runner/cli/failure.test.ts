@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { failureOf } from './failure.ts';
-import { createProgram } from './main.ts';
+import { createCli } from './main.ts';
 
 const { filename, dirname } = import.meta;
 const failure = (work: Promise<unknown>, json = false) =>
@@ -32,14 +32,14 @@ test('a bug keeps its stack, and a program still gets JSON', () => {
 test('with --json, a wrong command line and the version are JSON', async () => {
   const run = async (...words: string[]) => {
     let printed = '';
-    const program = await createProgram('lint', true);
-    program.configureOutput({
+    const cli = await createCli('lint', true);
+    cli.configureOutput({
       writeOut: text => {
         printed += text;
       },
       writeErr: () => {},
     });
-    const { stdout, exitCode } = await failure(program.parseAsync(words, { from: 'user' }), true);
+    const { stdout, exitCode } = await failure(cli.parseAsync(words, { from: 'user' }), true);
     return { ...JSON.parse(printed + stdout), exitCode };
   };
   for (const words of [[], ['frobnicate'], ['--nope'], ['--state', '', 'lint']]) {

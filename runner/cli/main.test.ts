@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { COMMANDS, commandIn, createProgram } from './main.ts';
+import { COMMANDS, commandIn, createCli } from './main.ts';
 
 test('every command is found under the name that loads it alone', async () => {
   for (const name of Object.keys(COMMANDS)) {
-    const { commands } = await createProgram(name);
+    const { commands } = await createCli(name);
     assert.ok(
       commands.some(command => command.name() === name),
       name,

@@ -10,7 +10,7 @@ import { failureOf } from './failure.ts';
 import { closedPipe } from './terminal/closed-pipe.ts';
 
 /** By their names; each is loaded when it is asked for. */
-export const COMMANDS: Record<string, () => Promise<{ register(program: Command): void }>> = {
+export const COMMANDS: Record<string, () => Promise<{ register(cli: Command): void }>> = {
   start: () => import('./commands/start.ts'),
   run: () => import('./commands/run.ts'),
   stop: () => import('./commands/stop.ts'),
@@ -75,9 +75,9 @@ A first session:
   kfs status                show what is proven, and where`;
 
 /** The program, ready to parse; with `only` that one command of it, which starts sooner. */
-export async function createProgram(only?: string, json = false): Promise<Command> {
+export async function createCli(only?: string, json = false): Promise<Command> {
   const { version } = manifest;
-  const program = new Command('kfs')
+  const cli = new Command('kfs')
     .description('Kubernetes From Scratch: a book whose steps run on your machines.')
     .option(
       '--state <dir>',
@@ -92,11 +92,11 @@ export async function createProgram(only?: string, json = false): Promise<Comman
     .addHelpText('after', EPILOGUE)
     .enablePositionalOptions(false);
   const wanted = Object.entries(COMMANDS).filter(([name]) => only === undefined || name === only);
-  for (const command of await Promise.all(wanted.map(([, load]) => load()))) command.register(program);
-  for (const command of program.commands.filter(command => RUN_STEPS.includes(command.name())))
+  for (const command of await Promise.all(wanted.map(([, load]) => load()))) command.register(cli);
+  for (const command of cli.commands.filter(command => RUN_STEPS.includes(command.name())))
     command.hook('preAction', async () => (await import('./commands/software/tools.ts')).borrowForSteps());
-  exitWithCodes(program);
-  return program;
+  exitWithCodes(cli);
+  return cli;
 }
 
 /** An unset shell variable would otherwise make the current directory the place for the keys. */
@@ -123,8 +123,8 @@ export async function main(argv: string[]): Promise<void> {
   const json = ownWords(argv).includes('--json');
   try {
     const words = prepare(argv);
-    const program = await createProgram(commandIn(words), json);
-    await program.parseAsync(words, { from: 'user' });
+    const cli = await createCli(commandIn(words), json);
+    await cli.parseAsync(words, { from: 'user' });
   } catch (error) {
     process.exitCode = report(error, json);
   }

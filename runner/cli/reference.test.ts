@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { CHECKOUT } from '../state.ts';
-import { createProgram } from './main.ts';
+import { createCli } from './main.ts';
 import { entriesOf } from './reference.ts';
 
-const entries = entriesOf(await createProgram());
+const entries = entriesOf(await createCli());
 const entry = (name: string) => entries.find(each => each.name === name);
 
 test('the reference has commands at every depth, with their options and the rest of their help', () => {

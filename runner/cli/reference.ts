@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { Argument, Command, Option } from 'commander';
 import type { CommandEntry } from '../../components/site/commands.ts';
 import { CHECKOUT, DEFAULT_STATE } from '../state.ts';
-import { createProgram } from './main.ts';
+import { createCli } from './main.ts';
 
 /** A command, followed by all commands below it. */
 export function entriesOf(command: Command, above: string[] = []): CommandEntry[] {
@@ -55,4 +55,4 @@ function notesOf(command: Command): string {
 const anywhere = (text: string): string =>
   text.replaceAll(DEFAULT_STATE, '.kfs').replaceAll(`${CHECKOUT}/`, '').replaceAll(`${homedir()}/`, '~/');
 
-if (import.meta.main) process.stdout.write(JSON.stringify(entriesOf(await createProgram())));
+if (import.meta.main) process.stdout.write(JSON.stringify(entriesOf(await createCli())));

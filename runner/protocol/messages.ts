@@ -66,7 +66,7 @@ export type Refusal =
   | 'failed';
 
 /** Refusals of the handshake and of HTTP, in the JSON body of a 4xx answer. */
-export type DoorRefusal =
+export type AccessRefusal =
   | 'host-foreign'
   | 'origin-foreign'
   | 'token-missing'

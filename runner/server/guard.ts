@@ -4,16 +4,16 @@
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
-import { type DoorRefusal, SUBPROTOCOL, TOKEN_PREFIX } from '../protocol/messages.ts';
+import { type AccessRefusal, SUBPROTOCOL, TOKEN_PREFIX } from '../protocol/messages.ts';
 
-export interface Door {
+export interface Endpoint {
   port: number;
   /** Hex; new at each start. */
   token: string;
 }
 export interface Denied {
   status: 401 | 403 | 404 | 405 | 421 | 426 | 503;
-  reason: DoorRefusal;
+  reason: AccessRefusal;
   message: string;
 }
 
@@ -22,22 +22,29 @@ const NAMES = ['127.0.0.1', 'localhost'];
 const HTTP_PORT = 80;
 
 /** A name that points to this host only by a trick of DNS is not one of ours. */
-export function checkHost(door: Door, headers: IncomingHttpHeaders): Denied | undefined {
-  const ours = NAMES.flatMap(name => [`${name}:${door.port}`, ...(door.port === HTTP_PORT ? [name] : [])]);
+export function checkHost(endpoint: Endpoint, headers: IncomingHttpHeaders): Denied | undefined {
+  const ours = NAMES.flatMap(name => [
+    `${name}:${endpoint.port}`,
+    ...(endpoint.port === HTTP_PORT ? [name] : []),
+  ]);
   if (headers.host !== undefined && ours.includes(headers.host)) return undefined;
   return {
     status: 421,
     reason: 'host-foreign',
-    message: `This runner answers only at 127.0.0.1:${door.port}.`,
+    message: `This runner answers only at 127.0.0.1:${endpoint.port}.`,
   };
 }
 
 /** `required` for the WebSocket, where every browser sends it; elsewhere it must be ours when it is there. */
-export function checkOrigin(door: Door, headers: IncomingHttpHeaders, required: boolean): Denied | undefined {
+export function checkOrigin(
+  endpoint: Endpoint,
+  headers: IncomingHttpHeaders,
+  required: boolean,
+): Denied | undefined {
   const { origin } = headers;
   if (origin === undefined && !required) return undefined;
   // The page's own origin: the very host it asked, not merely another of our names.
-  if (origin !== undefined && origin === `http://${headers.host}` && !checkHost(door, headers))
+  if (origin !== undefined && origin === `http://${headers.host}` && !checkHost(endpoint, headers))
     return undefined;
   return {
     status: 403,
@@ -47,11 +54,11 @@ export function checkOrigin(door: Door, headers: IncomingHttpHeaders, required: 
 }
 
 /** Compares digests, so that neither content nor length shows in the time it takes. */
-export function checkToken(door: Door, offered: string | undefined): Denied | undefined {
+export function checkToken(endpoint: Endpoint, offered: string | undefined): Denied | undefined {
   if (!offered)
     return { status: 401, reason: 'token-missing', message: 'Open the URL that `kfs start` printed.' };
   const digest = (text: string) => createHash('sha256').update(text).digest();
-  if (timingSafeEqual(digest(offered), digest(door.token))) return undefined;
+  if (timingSafeEqual(digest(offered), digest(endpoint.token))) return undefined;
   return {
     status: 401,
     reason: 'token-wrong',

@@ -9,7 +9,7 @@ import { chosenRoute } from '../run/chosen-route.ts';
 import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';
 import { bookInfo, planInfo } from './book-info.ts';
-import { LabDesk } from './lab-desk.ts';
+import { LabService } from './lab-service.ts';
 import { RunSource } from './run-source.ts';
 import { Series } from './series.ts';
 import { Shells } from './shells.ts';
@@ -28,7 +28,7 @@ export class Hub {
   readonly pages = new Set<Page>();
   readonly series: Series;
   readonly shells: Shells;
-  readonly lab: LabDesk;
+  readonly lab: LabService;
   planProblem: string | undefined;
   #paths: StatePaths;
   #sources = new Map<string, RunSource>();
@@ -42,7 +42,7 @@ export class Hub {
     this.server = server;
     this.series = new Series(runner, series => this.broadcast({ type: 'series', series }));
     this.shells = new Shells(runner, shells => this.broadcast({ type: 'shells', shells }));
-    this.lab = new LabDesk(lab => this.broadcast({ type: 'lab', lab }));
+    this.lab = new LabService(lab => this.broadcast({ type: 'lab', lab }));
     this.#remember(runner.cells());
     this.#unsubscribe = runner.subscribe((event, cell) => this.#on(event, cell));
   }

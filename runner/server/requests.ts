@@ -11,10 +11,10 @@ import type { Selection } from '../run/runner.ts';
 import { troublesOfRun } from '../run/troubles.ts';
 import type { StatePaths } from '../state.ts';
 import type { Certificates } from './certificates.ts';
-import type { HealthDesk } from './health-desk.ts';
+import type { HealthService } from './health-service.ts';
 import type { Hub } from './hub.ts';
-import type { NewcomersDesk, StuckDesk } from './newcomers-desk.ts';
-import type { PlanDesk } from './plan-desk.ts';
+import type { NewcomersService, StuckService } from './newcomers-service.ts';
+import type { PlanService } from './plan-service.ts';
 import { Refused } from './refused.ts';
 import type { Runs } from './runs.ts';
 import { titleOf } from './series.ts';
@@ -27,12 +27,12 @@ const END_BYTES = 4096;
 export interface Services {
   hub: Hub;
   paths: StatePaths;
-  plan: PlanDesk;
+  plan: PlanService;
   runs: Runs;
   certificates: Certificates;
-  newcomers: NewcomersDesk;
-  stuck: StuckDesk;
-  health: HealthDesk;
+  newcomers: NewcomersService;
+  stuck: StuckService;
+  health: HealthService;
 }
 
 /** The page that asks, as far as an answer needs it. */

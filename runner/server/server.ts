@@ -6,14 +6,14 @@ import { KfsError } from '../../base/errors.ts';
 import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';
 import { certificatesOf } from './certificates.ts';
-import { serveRequest } from './door.ts';
-import type { Door } from './guard.ts';
-import { HealthDesk } from './health-desk.ts';
+import type { Endpoint } from './guard.ts';
+import { HealthService } from './health-service.ts';
+import { serveRequest } from './http.ts';
 import { Hub } from './hub.ts';
-import { newcomersDesk, stuckDesk } from './newcomers-desk.ts';
-import { PlanDesk } from './plan-desk.ts';
+import { newcomersService, stuckService } from './newcomers-service.ts';
+import { PlanService } from './plan-service.ts';
 import { Runs } from './runs.ts';
-import { openSocketDoor } from './socket.ts';
+import { openSockets } from './socket.ts';
 import { type Site, serveSite } from './static.ts';
 
 export interface ServerOptions {
@@ -36,29 +36,29 @@ export interface RunningServer {
 }
 
 export async function startServer({ runner, paths, site, port }: ServerOptions): Promise<RunningServer> {
-  const door: Door = { port, token: randomBytes(32).toString('hex') };
+  const endpoint: Endpoint = { port, token: randomBytes(32).toString('hex') };
   const hub = new Hub(runner, randomBytes(8).toString('hex'), paths);
   const runs = new Runs(paths);
-  const plan = new PlanDesk(hub, paths.plan);
+  const plan = new PlanService(hub, paths.plan);
   let pages = { serve: serveSite(site.folder), scripts: site.scripts };
   const setSite = (next: Site) => {
     pages = { serve: serveSite(next.folder), scripts: next.scripts };
   };
 
   const http = createServer((request, response) => {
-    const rooms = { ...door, server: hub.server, runs, pages: () => pages };
+    const rooms = { ...endpoint, server: hub.server, runs, pages: () => pages };
     serveRequest(rooms, request, response).catch(() => response.destroy());
   });
-  const desks = {
+  const services = {
     certificates: certificatesOf(paths.pki),
-    newcomers: newcomersDesk(paths),
-    stuck: stuckDesk(paths),
-    health: new HealthDesk(runner, paths),
+    newcomers: newcomersService(paths),
+    stuck: stuckService(paths),
+    health: new HealthService(runner, paths),
   };
-  const sockets = openSocketDoor(door, { hub, paths, plan, runs, ...desks });
+  const sockets = openSockets(endpoint, { hub, paths, plan, runs, ...services });
   http.on('upgrade', sockets.upgrade);
   try {
-    door.port = await listen(http, port);
+    endpoint.port = await listen(http, port);
   } catch (error) {
     await sockets.close();
     hub.close();
@@ -68,13 +68,19 @@ export async function startServer({ runner, paths, site, port }: ServerOptions):
   const close = async () => {
     hub.close();
     await sockets.close();
-    desks.health.close();
+    services.health.close();
     const closed = new Promise(done => http.close(done));
     http.closeAllConnections();
     await closed;
     runs.close();
   };
-  return { url: `http://127.0.0.1:${door.port}/#token=${door.token}`, port: door.port, hub, setSite, close };
+  return {
+    url: `http://127.0.0.1:${endpoint.port}/#token=${endpoint.token}`,
+    port: endpoint.port,
+    hub,
+    setSite,
+    close,
+  };
 }
 
 /** Why a port can't be had, and what to do, by the system's name for it. */

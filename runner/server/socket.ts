@@ -1,4 +1,4 @@
-/** The WebSocket's door: everything is decided on the raw request, before the upgrade. */
+/** Accepts WebSockets: everything is decided on the raw request, before the upgrade. */
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
@@ -9,7 +9,7 @@ import {
   checkOrigin,
   checkToken,
   type Denied,
-  type Door,
+  type Endpoint,
   speaksOurProtocol,
   tokenOfSocket,
 } from './guard.ts';
@@ -20,13 +20,13 @@ const MOST_PAGES = 256;
 /** A page that does not answer for two of these is gone: a closed lid, a dropped tunnel. */
 const HEARTBEAT = 20_000;
 
-export interface SocketDoor {
+export interface Sockets {
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void;
   /** Says goodbye to every page and waits, briefly, until they have heard it. */
   close(): Promise<void>;
 }
 
-export function openSocketDoor(door: Door, services: Services): SocketDoor {
+export function openSockets(endpoint: Endpoint, services: Services): Sockets {
   const sockets = new WebSocketServer({
     noServer: true,
     maxPayload: MAX_MESSAGE,
@@ -38,7 +38,7 @@ export function openSocketDoor(door: Door, services: Services): SocketDoor {
 
   return {
     upgrade(request, socket, head) {
-      const denied = checkUpgrade(door, request, sockets.clients.size);
+      const denied = checkUpgrade(endpoint, request, sockets.clients.size);
       if (denied) return turnAway(socket, denied);
       sockets.handleUpgrade(request, socket, head, page => {
         alive.add(page);
@@ -55,15 +55,15 @@ export function openSocketDoor(door: Door, services: Services): SocketDoor {
 }
 
 function checkUpgrade(
-  door: Door,
+  endpoint: Endpoint,
   { headers, url, method }: IncomingMessage,
   pages: number,
 ): Denied | undefined {
-  const foreign = checkHost(door, headers) ?? checkOrigin(door, headers, true);
+  const foreign = checkHost(endpoint, headers) ?? checkOrigin(endpoint, headers, true);
   if (foreign) return foreign;
   if (url !== SOCKET_PATH || method !== 'GET')
     return { status: 404, reason: 'not-found', message: 'Not found.' };
-  const stranger = checkToken(door, tokenOfSocket(headers));
+  const stranger = checkToken(endpoint, tokenOfSocket(headers));
   if (stranger) return stranger;
   if (!speaksOurProtocol(headers))
     return { status: 426, reason: 'version', message: `Speak ${SUBPROTOCOL}.` };

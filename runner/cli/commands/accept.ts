@@ -22,8 +22,8 @@ Examples:
   kfs accept ceph-osd                      accept it on all machines
   kfs accept ceph-osd --on n2              accept it on n2 only`;
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('accept')
     .description('accept stale steps without running them')
     .argument('[what...]', 'steps, pages, chapters, or parts (at least one)')

@@ -11,8 +11,8 @@ const HELP = `
 These commands use the programs that the chapter Backups installs. For the
 backup of your keys, see kfs pki backup.`;
 
-export function register(program: Command): void {
-  const backup = program
+export function register(cli: Command): void {
+  const backup = cli
     .command('backup')
     .description("list, start, and check the cluster's backups")
     .addHelpText('after', HELP);

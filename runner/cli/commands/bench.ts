@@ -9,8 +9,8 @@ import { EXIT } from '../exit.ts';
 import { interruptSignal } from '../terminal/interruptible.ts';
 import { printVerdict } from '../terminal/verdict.ts';
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('bench')
     .description('run the benchmarks (npm run bench)')
     .argument('[name...]', 'only benchmarks whose path contains one of these texts')

@@ -17,8 +17,8 @@ interface Flags {
   quiet: boolean;
 }
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('build')
     .summary('write the book as a static site or a PDF')
     .description('write the book as a static site, which any file server can serve, or as a PDF')

@@ -16,8 +16,8 @@ the step again to repair the result.
 
 The exit code is 0 if all checks passed, and 1 otherwise.`;
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('check')
     .description('run the checks of finished steps again, and show what has changed')
     .argument('[what...]', 'steps, pages, chapters, or parts (default: the whole book)')

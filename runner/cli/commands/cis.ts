@@ -17,8 +17,8 @@ The exit code is 0 if all results are as in the appendix, and 1 otherwise.
   kfs cis 1.2 5.1.5         run a section and a control
   kfs cis 4.2 --verbose     also show the output of each command`;
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('cis')
     .description('run the CIS Kubernetes Benchmark on your cluster')
     .argument('[control...]', 'controls or sections (default: all controls)')

@@ -22,14 +22,14 @@ const MACHINES_AND_HERE = { 'plan env': 'machine' };
 
 type Offer = { value: string; description: string };
 
-export function register(program: Command): void {
-  const completion = tab(program);
-  const command = program.commands.find(each => each.name() === 'complete');
+export function register(cli: Command): void {
+  const completion = tab(cli);
+  const command = cli.commands.find(each => each.name() === 'complete');
   command?.description('print the completion script for your shell');
   command?.action(async (shell: string | undefined, _options: unknown, asked: Command) => {
     // What the script asks for stands behind two dashes.
     if (process.argv.includes('--')) {
-      program.parseOptions(asked.args); // what is typed may name another book or state directory
+      cli.parseOptions(asked.args); // what is typed may name another book or state directory
       await offerNames(completion, asked);
       completion.parse(asked.args);
     } else if (shell !== undefined && SHELLS.includes(shell)) {

@@ -15,8 +15,8 @@ import { printResult } from '../terminal/result.ts';
 import { exitCodeOfRound, showSeries } from '../terminal/series.ts';
 import { table } from '../terminal/table.ts';
 
-export function register(program: Command): void {
-  const parent = program.command('exercise').description("break the lab's cluster, and repair it yourself");
+export function register(cli: Command): void {
+  const parent = cli.command('exercise').description("break the lab's cluster, and repair it yourself");
   parent
     .command('list', { isDefault: true })
     .description('show the exercises, and which you have solved')

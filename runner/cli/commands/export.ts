@@ -28,8 +28,8 @@ is renamed to MACHINE.sh.outdated.
   kfs export one-machine/etcd --out etcd   write one chapter, to
                                            etcd/one-machine-etcd/MACHINE.sh`;
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('export')
     .description('write a chapter as scripts, one for each machine, that work without the runner')
     .argument('[chapter]', 'a chapter, such as one-machine/etcd (default: all chapters)')

@@ -32,8 +32,8 @@ interface Flags {
   record?: string;
 }
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('health')
     .description('show whether the cluster is well, and what to do if not')
     .option('--verbose', 'also show versions, pods, and every test of kfs-status')

@@ -23,8 +23,8 @@ import { interruptible } from '../terminal/interruptible.ts';
 import { progressLine } from '../terminal/progress.ts';
 import { printResult } from '../terminal/result.ts';
 
-export function register(program: Command): void {
-  const image = program
+export function register(cli: Command): void {
+  const image = cli
     .command('image')
     .description("build the machines' operating system, and the stick that installs it");
   image

@@ -20,8 +20,8 @@ import { register as registerJoin } from './install/join.ts';
 
 const HANDOVER_POLL_MS = 2000;
 
-export function register(program: Command): void {
-  const install = registerInstall(program, command => {
+export function register(cli: Command): void {
+  const install = registerInstall(cli, command => {
     const at = globals(command);
     const { paths, json } = at;
     const plan = loadPlan(paths.plan);

@@ -15,8 +15,8 @@ that leads to the API, now and whenever the lab is up. To use the file:
 
   eval "$(kfs kubeconfig)"`;
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('kubeconfig')
     .description('write a file with which kubectl, Helm, and k9s reach the cluster as its administrator')
     .argument('[file]', 'where to write it (default: in the state directory)')

@@ -11,8 +11,8 @@ import { printProbe } from './lab/print.ts';
 import { registerSaves } from './lab/saves.ts';
 import { registerServers } from './lab/servers.ts';
 
-export function register(program: Command): void {
-  const lab = program
+export function register(cli: Command): void {
+  const lab = cli
     .command('lab')
     .description('run machines made of software, to follow the book without hardware');
   registerLifecycle(lab);

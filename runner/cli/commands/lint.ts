@@ -27,8 +27,8 @@ Exit codes:
   kfs lint --book ~/my-book       check another book
   kfs lint --json | jq '.findings[].rule'`;
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('lint')
     .description('check the text of the book for mistakes')
     .addHelpText('after', HELP)

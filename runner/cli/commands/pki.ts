@@ -23,8 +23,8 @@ The passphrase comes from --passphrase-file. Without this option, the command
 asks for it on the terminal, or reads it from standard input if there's no
 terminal.`;
 
-export function register(program: Command): void {
-  const pki = program.command('pki').description('create, renew, back up, and restore keys and certificates');
+export function register(cli: Command): void {
+  const pki = cli.command('pki').description('create, renew, back up, and restore keys and certificates');
   registerMaking(pki);
   registerShowing(pki);
   registerSaving(pki);

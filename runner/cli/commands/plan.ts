@@ -29,8 +29,8 @@ place where you describe your cluster.
   kfs plan env n1            show the variables for steps on n1
   kfs plan variables         explain all variables`;
 
-export function register(program: Command): void {
-  const plan = program
+export function register(cli: Command): void {
+  const plan = cli
     .command('plan')
     .description('create, check, and show the plan, which describes your cluster')
     .addHelpText('after', EXAMPLES);

@@ -3,8 +3,8 @@ import type { Command } from 'commander';
 import { programFiles } from '../../cluster/handover/program-files.ts';
 import { globals } from '../context.ts';
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('program')
     .description(
       'list the files and directories that kfs needs to run on a machine, for tar --dereference --files-from',

@@ -33,8 +33,8 @@ machine to test-results/lab-book/record.json.
 The slow suites of kfs test also write figures, such as the time until a new
 machine is ready. Accept their files in the same way.`;
 
-export function register(program: Command): void {
-  const record = program
+export function register(cli: Command): void {
+  const record = cli
     .command('record')
     .description('manage the recorded run, which the pages show beside each step');
   record

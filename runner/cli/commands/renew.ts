@@ -7,8 +7,8 @@ const HELP = `
 The keys stay. The command also works after the certificates have expired. With
 one machine, the API is away for some seconds, and the pods keep running.`;
 
-export function register(program: Command): void {
-  withProcedureOptions(program.command('renew'))
+export function register(cli: Command): void {
+  withProcedureOptions(cli.command('renew'))
     .description("renew the cluster's certificates, and restart the programs that use them")
     .addHelpText('after', HELP)
     .action((flags: ProcedureFlags, command: Command) =>

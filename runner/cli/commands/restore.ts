@@ -25,8 +25,8 @@ interface Flags {
   dryRun?: boolean;
 }
 
-export function register(program: Command): void {
-  const restore = program
+export function register(cli: Command): void {
+  const restore = cli
     .command('restore')
     .description('bring a file, a claim, etcd, or everything back from a backup')
     .addHelpText('after', HELP);

@@ -11,8 +11,8 @@ The route decides what kfs run and kfs status mean without a name, and where
 Continue leads on the pages. You can change to a longer route at any time.
 Nothing that you have done is lost.`;
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('route')
     .description('list the routes through the book, or choose one')
     .argument('[name]', 'the route to follow from now on')

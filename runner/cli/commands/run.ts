@@ -64,8 +64,8 @@ To prove that the checks can fail, and that a second run changes nothing:
 Your keyboard input goes to the running step. Ctrl-C leaves the command, and the
 step continues. To end the step, use kfs stop.`;
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('run')
     .description('run steps, chapters, or the whole book without a browser')
     .argument('[what...]', 'steps, pages, chapters, or parts (default: your route, or the whole book)')

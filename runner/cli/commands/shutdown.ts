@@ -10,8 +10,8 @@ const HELP = `
 The pods end first, then the volumes are unmounted, and Ceph stops last. Once
 begun, the machines finish by themselves. Switch them on again in any order.`;
 
-export function register(program: Command): void {
-  withProcedureOptions(program.command('shutdown'))
+export function register(cli: Command): void {
+  withProcedureOptions(cli.command('shutdown'))
     .description('shut the whole cluster down in order')
     .addHelpText('after', HELP)
     .action(shutdown);

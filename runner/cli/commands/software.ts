@@ -6,12 +6,12 @@ import { registerMirror } from './software/mirror.ts';
 import { registerNews } from './software/news.ts';
 import { registerTools } from './software/tools.ts';
 
-export function register(program: Command): void {
-  const software = program
+export function register(cli: Command): void {
+  const software = cli
     .command('software')
     .description("build the cluster's programs from source, and verify them");
   registerBuild(software);
   registerNews(software);
   registerTools(software);
-  registerMirror(program);
+  registerMirror(cli);
 }

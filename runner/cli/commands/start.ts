@@ -3,8 +3,8 @@ import type { Command } from 'commander';
 import { globals } from '../context.ts';
 import { type StartOptions, USUAL_PORT } from './start/options.ts';
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('start')
     .summary('serve the book with its runner')
     .description(

@@ -33,8 +33,8 @@ const STATES = `States:
   – skipped      the drill can't be done on a real machine
   ⌛ hands        the step waits for you to do something`;
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('status')
     .description('show the state of each step on each machine, and the next step')
     .argument('[what...]', 'steps, pages, chapters, or parts (default: your route, or the whole book)')

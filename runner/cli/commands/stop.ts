@@ -52,8 +52,8 @@ interface Stopped extends Omit<LeftRun, 'onHost' | 'page' | 'chapter'> {
   reason: string;
 }
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('stop')
     .description('end steps that still run after you left `kfs run`')
     .argument('[what...]', 'steps, pages, chapters, or parts (default: all running steps)')

@@ -14,8 +14,8 @@ Scopes:
 
 A test that can't run or doesn't end has failed, and the summary says why.`;
 
-export function register(program: Command): void {
-  program
+export function register(cli: Command): void {
+  cli
     .command('test')
     .description("run the project's own tests (npm test)")
     .argument('[suite...]', 'suites to run (default: the quick ones)')

@@ -18,8 +18,8 @@ the same command again.
   kfs image build --fresh    an image with Debian's packages of today
   kfs upgrade --os           each machine tries that image in its spare root`;
 
-export function register(program: Command): void {
-  withProcedureOptions(program.command('upgrade'))
+export function register(cli: Command): void {
+  withProcedureOptions(cli.command('upgrade'))
     .description('install new versions of the programs or of the operating system, or go back')
     .option('--back', 'go back to the versions, or the root, from before')
     .option('--os', 'upgrade the operating system instead of the programs')

@@ -14,8 +14,8 @@ import { registerServing } from './serve.ts';
 import { printStatus } from './status.ts';
 
 /** Returns the command, for what belongs to it and needs the book. */
-export function register(program: Command, context: Context): Command {
-  const install = program
+export function register(cli: Command, context: Context): Command {
+  const install = cli
     .command('install')
     .description('install machines over the network, each only once after you arm it');
   registerArming(install, context);

@@ -15,8 +15,8 @@ import { interruptible } from '../../terminal/interruptible.ts';
 import { progressLine } from '../../terminal/progress.ts';
 import { printResult } from '../../terminal/result.ts';
 
-export function registerMirror(program: Command): void {
-  const mirror = program
+export function registerMirror(cli: Command): void {
+  const mirror = cli
     .command('mirror')
     .description('manage the mirror, a directory from which the machines fetch software');
   mirror

@@ -37,7 +37,7 @@ machines:
     data: [/dev/sdb]
 `;
 
-export class PlanDesk {
+export class PlanService {
   #hub: Hub;
   #file: string;
 

@@ -9,7 +9,7 @@ import type { StatePaths } from '../state.ts';
 /** Long enough for a reload of the page. */
 const LINGER_MS = 10_000;
 
-export class HealthDesk {
+export class HealthService {
   readonly #runner: Pick<Runner, 'plan' | 'cells' | 'machine'>;
   readonly #paths: StatePaths;
   readonly #timeline = new Timeline();

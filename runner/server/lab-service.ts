@@ -2,7 +2,7 @@
 import type { LabPreparation } from '../protocol/messages.ts';
 import { Refused } from './refused.ts';
 
-export class LabDesk {
+export class LabService {
   /** What a page that comes now is told. */
   now: LabPreparation | undefined;
   /** Begins anew; set by whoever prepares. */

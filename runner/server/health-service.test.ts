@@ -5,12 +5,12 @@ import { after, test } from 'node:test';
 import type { Machine } from '../machine/machine.ts';
 import { eventually } from '../machine/testing/sshd.ts';
 import { cleanUp, emptyState, lab, machine } from '../pki/testing/lab.ts';
-import { HealthDesk } from './health-desk.ts';
+import { HealthService } from './health-service.ts';
 
 after(cleanUp);
 
 /** Three real machines that never answer. The host key of n3 isn't pinned. */
-function desk() {
+function service() {
   const paths = emptyState();
   mkdirSync(dirname(paths.knownHosts));
   writeFileSync(paths.knownHosts, 'n1 ssh-ed25519 AAAA\nn2 ssh-ed25519 AAAA\n');
@@ -20,11 +20,11 @@ function desk() {
     monitor: (_monitor, signal) => new Promise<never>(() => asked.set(name, signal)),
   });
   const runner = { plan: () => plan, cells: () => [], machine: silent as (name: string) => Machine };
-  return { health: new HealthDesk(runner, paths), asked };
+  return { health: new HealthService(runner, paths), asked };
 }
 
 test('machines are asked side by side, only with a pinned key, and only while somebody looks', async t => {
-  const { health, asked } = desk();
+  const { health, asked } = service();
   t.after(() => health.close());
   assert.equal(asked.size, 0);
   t.mock.timers.enable({ apis: ['setTimeout'] });
@@ -46,5 +46,5 @@ test('machines are asked side by side, only with a pinned key, and only while so
 });
 
 test('a real machine has no switches', async () => {
-  await assert.rejects(desk().health.press('n1', 'cut'), /n1 isn't a machine of the lab/);
+  await assert.rejects(service().health.press('n1', 'cut'), /n1 isn't a machine of the lab/);
 });

@@ -1,11 +1,11 @@
-/** The HTTP door: headers first, then the few things that can be fetched, then the pages. GET and HEAD only. */
+/** Answers HTTP: headers first, then the few things that can be fetched, then the pages. GET and HEAD only. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { HELLO_PATH, RUNS_PATH, VERSION } from '../protocol/messages.ts';
-import { checkHost, checkOrigin, checkToken, type Denied, type Door, tokenOfRequest } from './guard.ts';
+import { checkHost, checkOrigin, checkToken, type Denied, type Endpoint, tokenOfRequest } from './guard.ts';
 import type { Runs } from './runs.ts';
 import { harden, type Serve } from './static.ts';
 
-export interface Rooms extends Door {
+export interface Rooms extends Endpoint {
   server: string;
   runs: Runs;
   /** The pages as last built, and the digests of their inline scripts. */

@@ -10,11 +10,11 @@ import type { StatePaths } from '../state.ts';
 import { Refused } from './refused.ts';
 
 /** With a number, so many may join during the next hour. */
-export type NewcomersDesk = (plan: Plan | null, count?: number) => Promise<Replies['newcomers']>;
+export type NewcomersService = (plan: Plan | null, count?: number) => Promise<Replies['newcomers']>;
 
 const HOUR_MS = 3_600_000;
 
-export function newcomersDesk({ install }: StatePaths): NewcomersDesk {
+export function newcomersService({ install }: StatePaths): NewcomersService {
   const welcomes = new Welcomes(install);
   return async (plan, count) => {
     if (count && !plan)
@@ -26,10 +26,10 @@ export function newcomersDesk({ install }: StatePaths): NewcomersDesk {
 }
 
 /** The machines whose joining gets no further. With `retry`, their pause ends first. */
-export type StuckDesk = (plan: Plan | null, retry?: boolean) => Promise<Replies['stuck']>;
+export type StuckService = (plan: Plan | null, retry?: boolean) => Promise<Replies['stuck']>;
 
-export const stuckDesk =
-  (paths: StatePaths): StuckDesk =>
+export const stuckService =
+  (paths: StatePaths): StuckService =>
   async (plan, retry) => {
     if (retry) new Setbacks(paths.install).retryNow();
     return { machines: await stuckMachines(paths, plan) };

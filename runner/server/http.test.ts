@@ -42,7 +42,7 @@ test('localhost is ours, with its own origin and not with the other', async () =
   assert.equal(await fixture.visit({ host, origin: `http://127.0.0.1:${port}` }).knocked(), 403);
 });
 
-const doors: [string, Knock, number][] = [
+const cases: [string, Knock, number][] = [
   ['a page of another origin', { origin: 'https://evil.example' }, 403],
   ['a page of another port of this host', { origin: 'http://127.0.0.1:1' }, 403],
   ['a page without origin, such as a file', { origin: 'null' }, 403],
@@ -52,7 +52,7 @@ const doors: [string, Knock, number][] = [
   ['a page with a token that is longer', { token: 'f'.repeat(640) }, 401],
   ['another path', { path: '/api/other' }, 404],
 ];
-for (const [who, knock, status] of doors) {
+for (const [who, knock, status] of cases) {
   test(`${who} is turned away before the upgrade`, async () => {
     await using fixture = await serverFixture();
     assert.equal(await fixture.visit(knock).knocked(), status);

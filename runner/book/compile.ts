@@ -11,6 +11,7 @@ import { healthTestsIn } from './health.ts';
 import { hooksOf } from './hooks.ts';
 import { withIncluded } from './included.ts';
 import type { Chapter, Manifest, Page } from './manifest.ts';
+import { cachedManifest } from './manifest-cache.ts';
 import { type Outline, type OutlineChapter, outlineFromFiles, outlineFromYaml } from './outline.ts';
 import { proceduresOf } from './procedures.ts';
 import { routeOf } from './routes.ts';
@@ -32,11 +33,12 @@ export interface CompiledBook {
 }
 
 /** The whole book as data. Throws one `BookError` with every problem. `dir` holds `content/docs`, or is that folder. */
-export async function compileBook(dir: string): Promise<Manifest> {
-  const book = await readBook(dir);
-  if (book.findings.length > 0) throw new BookError(book.findings);
-  return book.manifest;
-}
+export const compileBook = (dir: string): Promise<Manifest> =>
+  cachedManifest(dir, async () => {
+    const book = await readBook(dir);
+    if (book.findings.length > 0) throw new BookError(book.findings);
+    return book.manifest;
+  });
 
 /** Like `compileBook`, with what was found rather than an error. */
 export async function readBook(dir: string): Promise<CompiledBook> {

@@ -38,6 +38,9 @@ import { recordSuite } from './record.ts';
 import { countCommands, type Suite, tool } from './suite.ts';
 import { unitSuite } from './unit.ts';
 
+/** TypeScript 7, which is many times faster. Astro still needs version 6. */
+const TSC = join(CHECKOUT, 'node_modules/typescript-native/bin/tsc');
+
 export const SUITES: Suite[] = [
   {
     name: 'style',
@@ -60,9 +63,9 @@ export const SUITES: Suite[] = [
     run: context =>
       countCommands(
         [
-          [tool('tsc'), ['-p', 'runner']],
-          [tool('tsc'), ['-p', 'components/browser']],
-          [tool('tsc'), ['-p', 'e2e']],
+          [TSC, ['-p', 'runner']],
+          [TSC, ['-p', 'components/browser']],
+          [TSC, ['-p', 'e2e']],
           [tool('astro'), ['check', '--minimumFailingSeverity', 'error']],
         ],
         context,

@@ -14,7 +14,12 @@ export async function inTemporaryFolder<T>(
   chmodSync(folder, 0o711);
   try {
     // Hundreds of processes load the same sources.
-    return await work({ TMPDIR: folder, XDG_RUNTIME_DIR: '', NODE_COMPILE_CACHE: join(folder, 'compiled') });
+    return await work({
+      TMPDIR: folder,
+      KFS_TEST_FOLDER: folder,
+      XDG_RUNTIME_DIR: '',
+      NODE_COMPILE_CACHE: join(folder, 'compiled'),
+    });
   } finally {
     for (const run of globSync('kfs-lab-*', { cwd: folder }))
       await stopKeeper(labPaths(folder, join(folder, run)));

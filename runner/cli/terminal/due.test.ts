@@ -13,12 +13,9 @@ import { dueInWords } from './due.ts';
 after(cleanUp);
 
 /** Certificates that were made ten months ago. */
-function oldState(): StatePaths {
-  const state = emptyState();
-  writeFileSync(state.plan, PLAN);
-  init(lab(), state, { now: inDays(-300) });
-  return state;
-}
+const state = emptyState();
+writeFileSync(state.plan, PLAN);
+init(lab(), state, { now: inDays(-300) });
 
 function kfs({ root }: StatePaths, ...args: string[]) {
   const program = join(CHECKOUT, 'runner', 'cli', 'main.ts');
@@ -38,7 +35,6 @@ test('four months before the end there is a notice, and none before', () => {
 });
 
 test('a person sees it with the state of the steps, and a program gets no other output than before', () => {
-  const state = oldState();
   const notice = /16 certificates are due for renewal: the first expires in 64 days\n {2}→ kfs renew/;
   assert.match(kfs(state, 'status', 'before').stderr, notice);
   assert.match(kfs(state, 'run', '--to', 'first-step').stderr, notice);
@@ -46,7 +42,6 @@ test('a person sees it with the state of the steps, and a program gets no other 
 });
 
 test('after the renewal the notice is gone', () => {
-  const state = oldState();
   const renewed = kfs(state, 'pki', 'renew');
   assert.equal(renewed.status, 0, renewed.stderr);
   assert.equal(kfs(state, 'status', 'before').stderr, '');

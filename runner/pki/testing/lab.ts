@@ -1,8 +1,9 @@
 /** For the tests: the lab's plan, a state folder of its own, and verifiers that share no code with us. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { withLockSync } from '../../../base/lock.ts';
 import type { Plan, PlannedMachine } from '../../plan/plan.ts';
 import { type StatePaths, statePaths } from '../../state.ts';
 import { filesBelow } from '../files.ts';
@@ -59,12 +60,24 @@ export function emptyState(): StatePaths {
 
 let made: StatePaths | undefined;
 
+/** The keys take seconds, so all files of one `kfs test` share them. */
+function original(): StatePaths {
+  const shared = process.env.KFS_TEST_FOLDER;
+  const state = shared ? statePaths(join(shared, 'full-state')) : emptyState();
+  mkdirSync(state.root, { recursive: true, mode: 0o700 });
+  if (shared)
+    withLockSync(
+      join(shared, 'full-state.lock'),
+      () => existsSync(state.sshKey) || init(lab(), state),
+      300_000,
+    );
+  else init(lab(), state);
+  return state;
+}
+
 /** A copy of a state folder in which everything of the lab's plan has been made. */
 export function fullState(): StatePaths {
-  if (!made) {
-    made = emptyState();
-    init(lab(), made);
-  }
+  made ??= original();
   const copy = emptyState();
   execFileSync('cp', ['--archive', `${made.root}/.`, copy.root]);
   return copy;

@@ -18,5 +18,8 @@ export const readPasses = (checkout: string): Record<string, Pass> =>
   readJson(join(checkout, PASSES), z.record(z.string(), passSchema), `git restore ${PASSES}`) ?? {};
 
 export function notePass(checkout: string, suite: string, pass: Pass): void {
-  replaceFile(join(checkout, PASSES), `${JSON.stringify({ ...readPasses(checkout), [suite]: pass }, null, 2)}\n`);
+  replaceFile(
+    join(checkout, PASSES),
+    `${JSON.stringify({ ...readPasses(checkout), [suite]: pass }, null, 2)}\n`,
+  );
 }

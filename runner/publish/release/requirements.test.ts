@@ -23,7 +23,11 @@ const FILES = {
 };
 
 const CHANGES: [string, Record<string, string>, string[]][] = [
-  ['prose', { 'content/docs/part/one.mdx': page('one', { prose: '## New\n\nWords.' }), 'lab/README.md': '' }, []],
+  [
+    'prose',
+    { 'content/docs/part/one.mdx': page('one', { prose: '## New\n\nWords.' }), 'lab/README.md': '' },
+    [],
+  ],
   ['a quick test', { 'runner/x.test.ts': '' }, []],
   ["the edition's number", { 'package.json': '{ "version": "2", "dependencies": { "x": "1" } }' }, []],
   ['a library', { 'package.json': '{ "version": "1", "dependencies": { "x": "2" } }' }, ['a', 'b']],
@@ -50,6 +54,9 @@ for (const [what, changed, spoiled] of CHANGES) {
     for (const { suite, digest } of await requirementsIn(testFolder(t), FILES))
       notePass(other, suite, { day: '2026-01-01', digest });
     const left = (await requirementsIn(other, changed)).filter(({ isMet }) => !isMet);
-    assert.deepEqual(left.map(({ suite }) => suite), spoiled);
+    assert.deepEqual(
+      left.map(({ suite }) => suite),
+      spoiled,
+    );
   });
 }

@@ -34,7 +34,9 @@ export function requirementsOf(checkout: string, manifest: Manifest): Requiremen
   if (!existsSync(list)) return [];
   const written = z.array(writtenSchema).parse(parse(readFileSync(list, 'utf8')));
   const filesOf = (patterns: string[]) =>
-    globSync(patterns, { cwd: checkout }).filter(file => !NOT_RUN.test(file) && statSync(join(checkout, file)).isFile());
+    globSync(patterns, { cwd: checkout }).filter(
+      file => !NOT_RUN.test(file) && statSync(join(checkout, file)).isFile(),
+    );
   const digestsOf = (files: string[]) =>
     files.toSorted().map(file => [file, hash('sha256', readFileSync(join(checkout, file)))]);
   const special = new Set(filesOf(written.flatMap(({ uses }) => uses)));

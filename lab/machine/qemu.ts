@@ -21,6 +21,15 @@ export function ovmfFile({ ovmf }: Emulator, part: 'CODE' | 'VARS', firmware: Fi
   return join(ovmf, `OVMF_${part}_4M${firmware === 'secure-boot' ? '.ms' : ''}.fd`);
 }
 
+/**
+ * systemd gives up on a partition after 90 seconds, and an emulated processor may need longer to find it. systemd reads
+ * this drop-in from the firmware's tables.
+ */
+const PATIENT = [
+  '-smbios',
+  `type=11,value=io.systemd.credential.binary:systemd.unit-dropin.dev-disk-.device=${btoa('[Unit]\nJobRunningTimeoutSec=10min\n')}`,
+];
+
 /** Only the firmware's own code may then change its variables. */
 const PROTECTED = ['-global', 'driver=cfi.pflash01,property=secure,value=on'];
 
@@ -35,7 +44,7 @@ export function qemuArgv(
 ): string[] {
   const accelerator = emulator.kvm
     ? ['-accel', 'kvm', '-cpu', 'host']
-    : ['-accel', 'tcg,thread=multi,tb-size=512', '-cpu', EMULATED_PROCESSOR];
+    : ['-accel', 'tcg,thread=multi,tb-size=512', '-cpu', EMULATED_PROCESSOR, ...PATIENT];
   const first = boot.kernel || machine.stick ? 1 : 0; // -kernel takes index 0 for itself, and a stick comes first
   const { cards = 1, sectors, clock = 0, later = 0, networkFirst, other } = machine.quirks ?? {};
   const [diskNth, cardNth] = networkFirst ? [first + 1, first] : [first, first + 1];

@@ -18,7 +18,7 @@ export interface Edition {
 }
 
 export const EDITIONS: Edition[] = [
-  { name: 'third-edition', commit: '8afd7c4', minutes: 35, disk: '32', machines: [1, 1] },
+  { name: 'third-edition', commit: '8afd7c4', minutes: 40, disk: '32', machines: [1, 1] },
   // On several machines, it shortened the timeouts of Ceph and Kubernetes, and mounted a volume with a script.
   { name: 'second-edition', commit: 'caddd5e', minutes: 130, disk: '32', machines: [3, 3] },
   // It made no partitions for the monitor and a second system, and on a disk of this size today's installer doesn't either.

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { inBookLab } from '../book/book-lab.ts';
+import { joinWithRunner } from '../book/power-on.ts';
 import { shortestWay } from '../book/shortest-way.ts';
 import { failure, type Suite } from '../harness/suite.ts';
 import { type Household, lacking, succeeded, type Trials, tryInOrder } from '../living/trials.ts';
@@ -40,7 +41,7 @@ function trialsOf(edition: Edition): Trials {
   return {
     'the earlier edition builds its cluster': household => build(edition, household),
     'the upgrade loses nothing, and leaves nothing to upgrade': upgrade,
-    "the rest of today's steps run, and lose nothing": household => catchUp(edition, household),
+    'the new pages run, and lose nothing': household => catchUp(edition, household),
     ...(before > 1 && {
       "the script's volume follows its pod to a new node": ({ lab }) => followsToNewNode(lab),
     }),
@@ -97,16 +98,13 @@ async function upgrade(household: Household): Promise<string[]> {
 }
 
 async function catchUp({ machines: [before, after] }: Edition, household: Household): Promise<string[]> {
-  const added = MACHINES.slice(before, after);
-  if (added.length > 0) {
-    await household.kfs('plan', 'add', String(added.length));
+  await household.kfs('run', 'one-machine/storage', '--fresh');
+  if (after > before) {
+    await household.kfs('plan', 'add', String(after - before));
     await household.kfs('lab', 'up', '--closed', '--no-power');
+    const { failed } = await joinWithRunner(household.lab.state, MACHINES.slice(before), household.signal);
+    if (failed > 0) return ["the new machines haven't joined"];
   }
-  await household.kfs(
-    'run',
-    ...(await stepsFor(after)),
-    '--fresh',
-    ...added.flatMap(name => ['--destroy', name]),
-  );
+  if (after > 1) await household.kfs('run', '--from', 'scale-nodes', '--to', lastStep(after), '--fresh');
   return household.changes();
 }

@@ -39,7 +39,8 @@
   chapters: *one
 - suite: three
   title: Three machines
-  tests: Each fails in six ways, from a power cut to a wrong clock. Nothing is lost when the switch restarts, the router dies, or all lose power.
+  tests: Each fails in six ways, from a power cut to a wrong clock. Nothing is lost when the switch restarts or all lose power.
+  untried: the drills with a dead router and a blocked port
   source: e2e/book/three.ts
   chapters: *all
 - suite: joining

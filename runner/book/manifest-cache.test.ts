@@ -18,19 +18,24 @@ test('the cache never gives a text that the page no longer has', async t => {
       join(book, 'content/docs/part/one.mdx'),
       `\`\`\`sh gate="a" on="workstation"\n${text}\n\`\`\`\n`,
     );
-  const read = async () => (await compileBook(book)).steps[0]!.text.trim();
+  const cached = (compile = () => compileBook(book)) => cachedManifest(book, compile, book);
+  const read = async () => (await cached()).steps[0]!.text.trim();
 
   write('one');
-  const first = await compileBook(book);
-  assert.deepEqual(await cachedManifest(book, () => assert.fail('compiled again')), first);
+  const first = await cached();
+  assert.deepEqual(await cached(() => assert.fail('compiled again')), first);
   write('two');
   assert.equal(await read(), 'two');
 
   writeFileSync(join(book, 'node_modules/.cache/kfs-manifest'), 'damaged');
-  await cachedManifest(book, () => {
+  await cached(() => {
     write('edited meanwhile');
     return compileBook(book);
   });
   write('two');
   assert.equal(await read(), 'two');
+
+  write('three');
+  await cached(async () => first);
+  assert.equal((await compileBook(book)).steps[0]!.text.trim(), 'three', "another book's cache was trusted");
 });

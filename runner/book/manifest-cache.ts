@@ -1,7 +1,7 @@
 /** Most commands begin by compiling the book, which takes longer than the rest of their start. */
 import { createHash } from 'node:crypto';
 import { existsSync, globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { replaceFile } from '../../base/replace-file.ts';
 import type { Manifest } from './manifest.ts';
@@ -13,16 +13,24 @@ function digestOf(folder: string, patterns: string[]): string {
   return digest.digest('hex');
 }
 
-/** Read once, because a running process keeps the compiler that it has loaded. */
-const COMPILER = digestOf(join(import.meta.dirname, '..', '..'), [
-  'package.json',
-  '{base,runner/book,runner/plan}/**/!(*.test).ts',
-]);
+const CHECKOUT = join(import.meta.dirname, '..', '..');
 
-/** A book with `node_modules` keeps its last manifest there. A cache that can't be read or written only costs time. */
-export async function cachedManifest(book: string, compile: () => Promise<Manifest>): Promise<Manifest> {
-  if (!['node_modules', 'content/book.yaml', 'content/docs'].every(name => existsSync(join(book, name))))
-    return compile();
+/** Read once, because a running process keeps the compiler that it has loaded. */
+const COMPILER = digestOf(CHECKOUT, ['package.json', '{base,runner/book,runner/plan}/**/!(*.test).ts']);
+
+/**
+ * Only the checkout's own book has a cache: one that came with another book could hold steps that no page shows. A cache
+ * that can't be read or written only costs time.
+ */
+export async function cachedManifest(
+  book: string,
+  compile: () => Promise<Manifest>,
+  checkout = CHECKOUT,
+): Promise<Manifest> {
+  const isComplete = ['node_modules', 'content/book.yaml', 'content/docs'].every(name =>
+    existsSync(join(book, name)),
+  );
+  if (resolve(book) !== checkout || !isComplete) return compile();
   const file = join(book, 'node_modules', '.cache', 'kfs-manifest');
   const keyNow = () => COMPILER + digestOf(book, ['content/book.yaml', 'content/docs/**/*.{md,mdx}']);
   const key = keyNow();

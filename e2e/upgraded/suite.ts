@@ -100,7 +100,7 @@ async function upgrade(household: Household): Promise<string[]> {
 async function catchUp({ machines: [before, after] }: Edition, household: Household): Promise<string[]> {
   await household.kfs('run', 'one-machine/storage', '--fresh');
   if (after > before) {
-    await household.kfs('plan', 'add', String(after - before));
+    await household.kfs('plan', 'add', 'name=n2', 'name=n3,data=system');
     await household.kfs('lab', 'up', '--closed', '--no-power');
     const { failed } = await joinWithRunner(household.lab.state, MACHINES.slice(before), household.signal);
     if (failed > 0) return ["the new machines haven't joined"];

@@ -31,9 +31,9 @@ export async function ensureDisks(
   }
 }
 
-/** A disk that is for both the system and Ceph is as large as two would be together. */
+/** A disk that is for both the system and Ceph is as large as two would be together, and as the installer requires. */
 export const diskBytes = ({ osd }: LabMachine, index: number, { disk, data }: LabSettings): number =>
-  (index === 0 ? disk + (osd ? data : 0) : data) * GIB;
+  (index > 0 ? data : osd ? Math.max(disk + data, 40) : disk) * GIB;
 
 async function windowsDisk(file: string, size: number): Promise<void> {
   const draft = `${file}.windows`;

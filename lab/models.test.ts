@@ -26,4 +26,5 @@ test('the lab knows each model by its disk, also among fast machines', async () 
     ['virtio-scsi-pci', 'qemu', 'bios', 32, 1],
     [undefined, 'uml', 'uefi', 32, 1],
   ]);
+  assert.equal(diskBytes(plan.machines[0]!, 0, { ...DEFAULTS, disk: 20 }), 40 * 2 ** 30);
 });

@@ -97,6 +97,7 @@ export const bareSuite: Suite = {
   name: 'bare',
   scope: 'lab',
   minutes: 5,
+  clones: true,
   needs,
   about: "npm start and a proven step, in a Debian 13 with only the README's packages",
   run: context =>

@@ -2,10 +2,11 @@ import assert from 'node:assert/strict';
 import { globSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { readPasses } from '../../runner/publish/release/passes.ts';
+import { execaSync } from 'execa';
+import { PASSES, readPasses } from '../../runner/publish/release/passes.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { testFolder } from '../../software/testing/folder.ts';
-import { noteResult, readRequirements } from './release.ts';
+import { hasUncommitted, noteResult, readRequirements } from './release.ts';
 import { SUITES } from './suites.ts';
 
 test('release.yaml names suites with their sources, and files and chapters that exist', async () => {
@@ -34,4 +35,14 @@ test('a pass counts only if nothing has failed, and the program is still the sam
   assert.deepEqual(readPasses(checkout), {});
   await noteResult(result, await readRequirements(checkout), checkout);
   assert.ok((await readRequirements(checkout))[0]!.isMet);
+});
+
+test('a new file is an uncommitted change, and a new pass is none', t => {
+  const checkout = testFolder(t);
+  execaSync('git', ['init', checkout]);
+  mkdirSync(join(checkout, 'content'));
+  writeFileSync(join(checkout, PASSES), '{}');
+  assert.equal(hasUncommitted(checkout), false);
+  writeFileSync(join(checkout, 'content/book.yaml'), '');
+  assert.equal(hasUncommitted(checkout), true);
 });

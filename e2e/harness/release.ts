@@ -1,4 +1,5 @@
 /** Notes the passes of long suites, and knows which of them a release still needs. */
+import { execaSync } from 'execa';
 import { readBook } from '../../runner/book/compile.ts';
 import { notePass, PASSES } from '../../runner/publish/release/passes.ts';
 import { type Requirement, requirementsOf } from '../../runner/publish/release/requirements.ts';
@@ -10,6 +11,10 @@ export const isLong = ({ scope }: Suite): boolean => scope === 'book' || scope =
 
 export const readRequirements = async (checkout = CHECKOUT): Promise<Requirement[]> =>
   requirementsOf(checkout, (await readBook(checkout)).manifest);
+
+/** The passes don't count, because the suites themselves write them. */
+export const hasUncommitted = (checkout = CHECKOUT): boolean =>
+  execaSync('git', ['status', '--porcelain', '--', '.', `:!${PASSES}`], { cwd: checkout }).stdout !== '';
 
 /**
  * `before` is from the start of this process, which has loaded all suites then. Resolves with a sentence about what was

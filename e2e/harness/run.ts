@@ -7,7 +7,7 @@ import type { Requirement } from '../../runner/publish/release/requirements.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { beginBeside } from './beside.ts';
 import { WORKSTATION } from './packages.ts';
-import { isLong, noteResult, readRequirements } from './release.ts';
+import { hasUncommitted, isLong, noteResult, readRequirements } from './release.ts';
 import { runSuite, type SuiteResult } from './run-suite.ts';
 import { failure, outputFolder, type Suite } from './suite.ts';
 
@@ -59,18 +59,20 @@ async function runHere(
   requirements: Requirement[],
 ): Promise<SuiteResult> {
   const { only: filter, full, fresh, keep } = options;
-  const { name, minutes = 0 } = suite;
-  // A shorter suite may still fit.
-  if (options.release && Date.now() + minutes * 60_000 > deadline)
-    return {
-      name,
-      durationMs: 0,
-      ...failure(`didn't run: it needs about ${minutes} min, which --within doesn't leave`),
-    };
+  const refusal = options.release && whyNotNow(suite, deadline);
+  if (refusal) return { name: suite.name, durationMs: 0, ...failure(`didn't run: ${refusal}`) };
   const context = { output: outputFolder(suite.name), signal, filter, full, fresh: fresh || full, keep };
   const result = await runSuite(suite, context, deadline);
   if (isNoted(suite, options) && !signal.aborted) say(await noteResult(result, requirements));
   return result;
+}
+
+/** The release then goes on with its other suites. */
+function whyNotNow({ minutes = 0, clones }: Suite, deadline: number): string | undefined {
+  if (clones && hasUncommitted()) return 'it tests the last commit, so commit your changes first';
+  if (Date.now() + minutes * 60_000 > deadline)
+    return `it needs about ${minutes} min, which --within doesn't leave`;
+  return undefined;
 }
 
 /** Starts a suite in a process of its own. The function that is returned prints its output and waits for its result. */

@@ -28,6 +28,8 @@ export interface Suite {
   minutes?: number;
   /** Wants one processor, and runs beside those that follow it where there is another. */
   beside?: boolean;
+  /** It tests the last commit, and not the working files. */
+  clones?: boolean;
   /** Debian packages without which it cannot run at all. */
   needs?: HostPackage[];
   /** Whether it has tests that `--only` selects with this text. A suite without this function has none. */

@@ -21,7 +21,8 @@ export const threeSuite: Suite = {
       const { signal, output } = context;
       const record = join(output, 'record.json');
       return untilFailure([
-        () => addMachines(state, [String(SECOND_AND_THIRD.length)], [], signal),
+        // The drill with the router must outlast a lease.
+        () => addMachines(state, [String(SECOND_AND_THIRD.length)], ['--lease', '2'], signal),
         () => countStrayPackets(state, signal).then(() => NOTHING),
         () => runBook(state, ['--to', 'plan'], signal),
         () =>

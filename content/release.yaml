@@ -15,22 +15,16 @@
   uses: [content/cis.yaml]
 - suite: by-hand
   title: Pasting the steps
-  tests: The steps work without the runner, from one machine to three.
+  tests: The steps for one machine work without the runner.
   source: e2e/by-hand/suite.ts
-  chapters: &several [before, one-machine, many-machines]
+  chapters: &one [before, one-machine]
   uses: [content/docs/before/by-hand.mdx]
 - suite: models
   title: Hardware
   tests: An emulated office PC, an old server, and a Proxmox guest go from their reports to a healthy etcd. The watchdog restarts the PC.
-  untried: a laptop's lid
+  untried: a laptop's lid, and the drills of Proof on one disk
   source: e2e/book/models.ts
-  chapters: &one [before, one-machine]
-- suite: pc
-  title: One disk
-  tests: The office PC joins over the network with its one disk, and runs a pod with a block volume.
-  untried: the drills of Proof on one disk
-  source: e2e/book/workers.ts
-  chapters: *several
+  chapters: *one
 - suite: exercises
   title: Exercises
   tests: Each shows its symptom before and after a power cut, and its solution leaves the cluster well.
@@ -45,9 +39,9 @@
   chapters: *all
 - suite: joining
   title: Joining
-  tests: Two machines join by their power buttons, and the API outlives a power cut. Two more join while the workstation and the first machine are off. A blank machine replaces the first.
+  tests: Two machines join by their power buttons, one of them with a single disk. The API outlives a power cut. Two more join while the workstation and the first machine are off.
   source: e2e/book/joining.ts
-  chapters: *several
+  chapters: &several [before, one-machine, many-machines]
 - suite: workers
   title: Taking a machine out
   tests: Four machines join. One of them is replaced, and then removed.
@@ -60,7 +54,7 @@
   chapters: *all
 - suite: applications
   title: Applications
-  tests: On one machine and on three, a browser's data in Miniflux outlives a power cut, and comes back from the backup. Traefik passes Gateway API's conformance tests for HTTP.
+  tests: On one machine, a browser's data in Miniflux outlives a power cut, and comes back from the backup. Traefik passes Gateway API's conformance tests for HTTP.
   untried: phones, and five of those tests, which need an address for each Gateway
   source: e2e/living/applications.ts
   chapters: *all
@@ -73,8 +67,8 @@
   chapters: *all
   uses: [*restore]
 - suite: rolling
-  title: Upgrades and maintenance
-  tests: Three machines go from Kubernetes 1.36 to 1.37 and back, and get a new operating system. One returns to its old root after three kinds of failure. They replace a disk, shut down with busy volumes, and renew their certificates 400 days later.
+  title: Upgrades
+  tests: Three machines go from Kubernetes 1.36 to 1.37 and back, and get a new operating system. One returns to its old root after three kinds of failure.
   untried: a new major version of Debian or Ceph, and a UPS
   source: e2e/living/rolling.ts
   chapters: *all
@@ -93,7 +87,7 @@
   uses: [*upgrade, content/cis.yaml]
 - suite: first-edition
   title: The first edition
-  tests: One machine comes along with its data, and two more join.
+  tests: One machine comes along with its data.
   source: e2e/upgraded/suite.ts
   chapters: *upgraded
   uses: [*upgrade, content/cis.yaml]

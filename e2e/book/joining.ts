@@ -1,7 +1,7 @@
 /**
  * Slow: power on new machine. A second and a third join a cluster while the workstation's runner is on, and a fourth and a
- * fifth while it's off, and the first machine too. Then nothing is left to do. At last, a blank machine replaces the
- * first, and every check passes.
+ * fifth while it's off, and the first machine too. Then nothing is left to do. With `--full`, a blank machine replaces
+ * the first, and every check passes.
  */
 import type { Suite } from '../harness/suite.ts';
 import { joinWhileAway } from './away.ts';
@@ -18,10 +18,10 @@ const AWAY = 'away-services';
 export const joiningSuite: Suite = {
   name: 'joining',
   scope: 'full',
-  minutes: 140,
+  minutes: 115,
   about:
     'blank machines join by themselves, two with the runner, and two while the workstation and the first machine are off',
-  run: onCluster('joining', (state, { signal }) => [
+  run: onCluster('joining', (state, { signal, full }) => [
     () => addMachines(state, ['data=/dev/ubdb', 'data=system'], [], signal),
     () => joinWithRunner(state, ['n2', 'n3'], signal),
     () => survives(state, signal),
@@ -31,7 +31,7 @@ export const joiningSuite: Suite = {
     () => runBook(state, ['--to', GROWN], signal),
     () => runBook(state, ['--twice', '--to', GROWN], signal),
     () => runBook(state, [AWAY, '--twice'], signal),
-    () => replace(state, 'n1', signal),
+    ...(full ? [() => replace(state, 'n1', signal)] : []),
     () => succeeds(state, ['check'], signal),
   ]),
 };

@@ -1,4 +1,4 @@
-/** Slow: the book from empty disks to the last drill, with each text pasted into a terminal. No step meets the runner. */
+/** Slow: the book from empty disks, with each text pasted into a terminal. No step meets the runner. */
 import { compileBook } from '../../runner/book/compile.ts';
 import { loadPlan } from '../../runner/plan/load.ts';
 import { CHECKOUT } from '../../runner/state.ts';
@@ -17,18 +17,24 @@ export const byHandSuite: Suite = {
   name: 'by-hand',
   scope: 'full',
   minutes: 60,
-  about: 'a reader pastes the whole book into terminals, from one machine to three and through all drills',
-  run: inBookLab('by-hand', async ({ state, paths, log }, { signal }) => {
+  about:
+    'a reader pastes the book for one machine into terminals; with --full also for three, through all drills',
+  run: inBookLab('by-hand', async ({ state, paths, log }, { signal, full }) => {
     const reader = new Reader(state, log, signal);
     try {
-      return await readBook(reader, paths.plan, signal);
+      return await readBook(reader, paths.plan, signal, full);
     } finally {
       reader.closeTerminals();
     }
   }),
 };
 
-async function readBook(reader: Reader, planFile: string, signal: AbortSignal): Promise<Counts> {
+async function readBook(
+  reader: Reader,
+  planFile: string,
+  signal: AbortSignal,
+  grows = false,
+): Promise<Counts> {
   const { steps } = await compileBook(CHECKOUT);
   const scaleOut = steps.filter(({ chapter }) => chapter === SCALE_OUT);
   const oneMachine = steps.slice(0, steps.indexOf(scaleOut[0]!));
@@ -37,6 +43,7 @@ async function readBook(reader: Reader, planFile: string, signal: AbortSignal): 
   const startLab = commands('Start the lab').replaceAll('lab up', 'lab up --closed');
   await reader.changePlan(startLab);
   const one = loadPlan(planFile);
+  if (!grows) return take(pastesOf(oneMachine, one));
   return untilFailure([
     () => take(pastesOf(oneMachine, one)),
     async () => {

@@ -1,4 +1,4 @@
-/** Slow: the chapter "Your applications" on one machine, and after the cluster has grown to three. */
+/** Slow: the chapter "Your applications" on one machine, and with `--full` after the cluster has grown to three. */
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,7 +18,7 @@ const TITLE = 'From the browser';
 /** curl's options for a door that learns of a change a moment after the API does. */
 const PATIENTLY = ['--retry', '10', '--retry-delay', '2', '--retry-all-errors'];
 
-export const TRIALS: Trials = {
+const TRIALS: Trials = {
   'one machine takes a backup': begin,
   'the chapter runs up to its drills, and a second run changes nothing': runChapter,
   'Chromium logs in only if it has the anchor, and stores a category': store,
@@ -26,6 +26,9 @@ export const TRIALS: Trials = {
   'a new site takes a line in the plan, a route, and one run': addSite,
   "a machine reports the end of the sites' certificate, and the door serves the renewed one": renew,
   'Traefik passes the conformance tests for HTTP': conform,
+};
+
+const ON_THREE: Trials = {
   'the cluster grows to three machines, and a second run changes nothing': grow,
   'the category outlives the drills of three machines': runDrills,
 };
@@ -33,10 +36,12 @@ export const TRIALS: Trials = {
 export const applicationsSuite: Suite = {
   name: 'applications',
   scope: 'full',
-  minutes: 120,
+  minutes: 60,
   about: 'a browser stores something in Miniflux, which survives a power cut and comes back from the backup',
   needs: [CHROMIUM, CERTUTIL],
-  run: inBookLab('applications', (lab, context) => tryInOrder(TRIALS, lab, context)),
+  run: inBookLab('applications', (lab, context) =>
+    tryInOrder({ ...TRIALS, ...(context.full && ON_THREE) }, lab, context),
+  ),
 };
 
 async function begin(household: Household): Promise<string[]> {

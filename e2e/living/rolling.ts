@@ -6,7 +6,7 @@ import type { Suite } from '../harness/suite.ts';
 import { type Household, lacking, PATIENCE_MS, type Trials, tryInOrder } from './trials.ts';
 import { blockedUpgrade, buildFormer, failTrials, goBack, tryRoot, upgrade, upgradeOs } from './upgrades.ts';
 
-export const TRIALS: Trials = {
+const TRIALS: Trials = {
   'three machines run the former versions, with ledgers': buildFormer,
   'an upgrade refuses a skipped minor version and an unwell machine, and names a blocking budget':
     blockedUpgrade,
@@ -15,6 +15,9 @@ export const TRIALS: Trials = {
   'one machine keeps a new root, and goes back': tryRoot,
   'after a power cut, a sick root, and a broken one, the old root runs': failTrials,
   'each machine keeps a new root': upgradeOs,
+};
+
+const MAINTENANCE: Trials = {
   'a new disk takes the place of a dead one': replaceDisk,
   'all machines shut down with busy volumes, and come back': shutDown,
   'the cluster comes back 400 days later, with expired certificates': renewExpired,
@@ -23,9 +26,12 @@ export const TRIALS: Trials = {
 export const rollingSuite: Suite = {
   name: 'rolling',
   scope: 'full',
-  minutes: 160,
-  about: 'three machines upgrade and go back, replace a disk, shut down, and renew expired certificates',
-  run: inBookLab('rolling', (lab, context) => tryInOrder(TRIALS, lab, context)),
+  minutes: 130,
+  about:
+    'three machines upgrade and go back; with --full they replace a disk, shut down, and renew expired certificates',
+  run: inBookLab('rolling', (lab, context) =>
+    tryInOrder({ ...TRIALS, ...(context.full && MAINTENANCE) }, lab, context),
+  ),
 };
 
 async function replaceDisk(household: Household): Promise<string[]> {

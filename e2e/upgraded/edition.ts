@@ -11,23 +11,23 @@ export interface Edition {
   minutes: number;
   /** The size of the system disks, in GiB. */
   disk: string;
-  /** How many machines it builds, and how many the cluster has when today's edition is done. */
-  machines: [number, number];
+  /** How many machines it builds. */
+  machines: 1 | 3;
   /** For an edition whose own programs can't be built anymore: changes its book, so that it works with today's. */
   adapt?(folder: string): void;
 }
 
 export const EDITIONS: Edition[] = [
-  { name: 'third-edition', commit: '8afd7c4', minutes: 40, disk: '32', machines: [1, 1] },
+  { name: 'third-edition', commit: '8afd7c4', minutes: 40, disk: '32', machines: 1 },
   // On several machines, it shortened the timeouts of Ceph and Kubernetes, and mounted a volume with a script.
-  { name: 'second-edition', commit: 'caddd5e', minutes: 130, disk: '32', machines: [3, 3] },
+  { name: 'second-edition', commit: 'caddd5e', minutes: 130, disk: '32', machines: 3 },
   // It made no partitions for the monitor and a second system, and on a disk of this size today's installer doesn't either.
   {
     name: 'first-edition',
     commit: 'f44f03d',
-    minutes: 110,
+    minutes: 45,
     disk: '20',
-    machines: [1, 3],
+    machines: 1,
     adapt: allowHelperPods,
   },
 ];

@@ -30,18 +30,19 @@ export const EDITION_SUITES: Suite[] = EDITIONS.map(edition => ({
   matches: filter => edition.commit.includes(filter),
   run: async context =>
     isHere(edition)
-      ? inBookLab('upgraded', lab => tryInOrder(trialsOf(edition), lab, context))(context)
+      ? inBookLab('upgraded', lab => tryInOrder(trialsOf(edition, context.full), lab, context))(context)
       : failure(
           `didn't run: this checkout lacks the commit ${edition.commit} (get it with: git fetch --unshallow)`,
         ),
 }));
 
-function trialsOf(edition: Edition): Trials {
-  const [before, after] = edition.machines;
+function trialsOf(edition: Edition, full = false): Trials {
+  const before = edition.machines;
+  const after = full ? MACHINES.length : before;
   return {
     'the earlier edition builds its cluster': household => build(edition, household),
     'the upgrade loses nothing, and leaves nothing to upgrade': upgrade,
-    'the new pages run, and lose nothing': household => catchUp(edition, household),
+    'the new pages run, and lose nothing': household => catchUp(before, after, household),
     ...(before > 1 && {
       "the script's volume follows its pod to a new node": ({ lab }) => followsToNewNode(lab),
     }),
@@ -61,7 +62,7 @@ const passes = (household: Household, ...words: string[]): Promise<string[]> =>
 /** The lab is today's, because earlier ones can't be closed. */
 async function build(edition: Edition, household: Household): Promise<string[]> {
   const { lab } = household;
-  const [machines] = edition.machines;
+  const { machines } = edition;
   using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-edition-'));
   const book = folder.path;
   unpack(edition, book);
@@ -97,7 +98,7 @@ async function upgrade(household: Household): Promise<string[]> {
   ];
 }
 
-async function catchUp({ machines: [before, after] }: Edition, household: Household): Promise<string[]> {
+async function catchUp(before: number, after: number, household: Household): Promise<string[]> {
   await household.kfs('run', 'one-machine/storage', '--fresh');
   if (after > before) {
     await household.kfs('plan', 'add', 'name=n2', 'name=n3,data=system');

@@ -33,8 +33,7 @@
   chapters: *one
 - suite: three
   title: Three machines
-  tests: Each fails in six ways, from a power cut to a wrong clock. Nothing is lost when the switch restarts or all lose power.
-  untried: the drills with a dead router and a blocked port
+  tests: Each fails in six ways, from a power cut to a wrong clock. Nothing is lost when the switch restarts, a port is blocked, the router dies, or all lose power.
   source: e2e/book/three.ts
   chapters: *all
 - suite: joining

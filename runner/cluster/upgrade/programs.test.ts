@@ -196,3 +196,10 @@ test("a machine gives the API's address away before its etcd or API server resta
     restarts.flatMap(cell => [cell.replace(/\S+/, 'upgrade-address'), cell]),
   );
 });
+
+test('LVM ignores mapped images before a step stops the OSDs, because an older cluster has such images', () => {
+  const { steps } = old.core.book.manifest;
+  const filters = steps.findIndex(({ text }) => text.includes('global_filter'));
+  const stops = steps.findIndex(({ text }) => text.includes('stop ceph-osd'));
+  assert.ok(filters >= 0 && filters < stops);
+});

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { execFileSync } from 'node:child_process';
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { refuseOtherSizes } from './disks.ts';
+import { findProgram } from '../base/host-packages.ts';
+import { refuseOtherSizes, wipeDisks } from './disks.ts';
 import { labPaths, machinePaths } from './paths.ts';
 import { DEFAULTS } from './spec.ts';
 import { planOf } from './testing/support.ts';
@@ -23,4 +25,21 @@ test('another size for disks that are there is refused, the same size and disks 
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
+});
+
+test("wiping the data of a machine with one disk empties Ceph's partition, and no other byte", async t => {
+  const folder = await mkdtemp(join(tmpdir(), 'kfs-disks-'));
+  t.after(() => rm(folder, { recursive: true, force: true }));
+  const machine = { ...(await planOf(folder, 1)).machines[0]!, data: [], osd: true };
+  const files = machinePaths(labPaths(folder), 'n1');
+  const MIB = 2 ** 20;
+  await wipeDisks(machine, files, DEFAULTS, true);
+  await mkdir(files.root, { recursive: true });
+  await writeFile(files.disk(0), Buffer.alloc(5 * MIB, 'x'));
+  execFileSync(findProgram('sfdisk')!, ['--quiet', files.disk(0)], {
+    input: 'label: gpt\nstart=1M, size=1M, name=root\nsize=1M, name=osd\nsize=1M, name=etcd\n',
+  });
+  const expected = (await readFile(files.disk(0))).fill(0, 2 * MIB, 3 * MIB);
+  await wipeDisks(machine, files, DEFAULTS, true);
+  assert.ok(expected.equals(await readFile(files.disk(0))));
 });

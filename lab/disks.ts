@@ -7,6 +7,7 @@ import { ensureBuilder } from '../software/builder/builder.ts';
 import { needSpace } from '../software/builder/cache.ts';
 import { run } from '../software/builder/process.ts';
 import { modelOf, WINDOWS_PARTITIONS } from './models.ts';
+import { partitionsOf } from './partitions.ts';
 import { type LabPaths, type MachinePaths, machinePaths } from './paths.ts';
 import type { LabMachine, LabPlan, LabSettings } from './spec.ts';
 
@@ -34,6 +35,24 @@ export async function ensureDisks(
 /** A disk that is for both the system and Ceph is as large as two would be together, and as the installer requires. */
 export const diskBytes = ({ osd }: LabMachine, index: number, { disk, data }: LabSettings): number =>
   (index > 0 ? data : osd ? Math.max(disk + data, 40) : disk) * GIB;
+
+/** `dataOnly` empties only what belongs to Ceph, which may be a partition of the system disk. */
+export async function wipeDisks(
+  machine: LabMachine,
+  files: MachinePaths,
+  settings: LabSettings,
+  dataOnly: boolean,
+): Promise<void> {
+  for (let index = dataOnly ? 1 : 0; index <= machine.data.length; index++)
+    await blank(files.disk(index), diskBytes(machine, index, settings));
+  const system = files.disk(0);
+  if (!machine.osd || !existsSync(system)) return;
+  const osd = (await partitionsOf(system)).find(({ label }) => label === 'osd');
+  if (!osd) return;
+  await run(['fallocate', '--punch-hole', `--offset=${osd.start}`, `--length=${osd.size}`, system], {
+    what: `emptying Ceph's partition of ${machine.name}`,
+  });
+}
 
 async function windowsDisk(file: string, size: number): Promise<void> {
   const draft = `${file}.windows`;

@@ -9,7 +9,7 @@ import { replaceFile } from '../base/replace-file.ts';
 import { type Lock, type Report, shareLock, takeLock } from '../software/builder/cache.ts';
 import { heldStill } from './checkpoints/running.ts';
 import { type About, CheckpointStore, type StateParts } from './checkpoints/states.ts';
-import { blank, diskBytes, ensureDisks, needLabSpace, refuseOtherSizes } from './disks.ts';
+import { ensureDisks, needLabSpace, refuseOtherSizes, wipeDisks } from './disks.ts';
 import { type Engine, engineOf, ensureFirmware } from './engine.ts';
 import { resumeForwards } from './forwards.ts';
 import { type Action, ask, type LabStatus } from './keeper/protocol.ts';
@@ -297,10 +297,7 @@ export class Lab {
     const status = await this.status();
     const on = status.up && status.machines.some(other => other.name === name && other.power !== 'off');
     if (on) throw new KfsError('refused', `${name} is on`, { next: `kfs lab power ${name} off` });
-    const files = machinePaths(this.paths, name);
-    for (let index = dataOnly ? 1 : 0; index <= machine.data.length; index++) {
-      await blank(files.disk(index), diskBytes(machine, index, settings));
-    }
+    await wipeDisks(machine, machinePaths(this.paths, name), settings, dataOnly);
   }
 
   /** Saves the disks, with files and folders that the caller names; `whole`: they are all of the state around. */

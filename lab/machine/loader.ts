@@ -3,14 +3,13 @@
  * partition that systemd-boot reads, and takes arguments and initrd from the first of them, so that the disk
  * decides how it is booted. It counts an entry's tries, too. The kernel is not taken: User-mode Linux is its own.
  */
-import { mkdir, open, rm } from 'node:fs/promises';
+import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { KfsError } from '../../base/errors.ts';
+import { partitionsOf } from '../partitions.ts';
 
 const ESP = 'c12a7328-f81f-11d2-ba4b-00a0c93ec93b';
-const SECTOR = 512;
-const NO_ESP = 'there is no EFI system partition';
 const ENTRIES = '::/loader/entries';
 /** The end of `trial+2-1.conf`: two tries are left, and one was made. */
 const TRIES = /\+(\d+)(?:-(\d+))?\.conf$/;
@@ -78,30 +77,7 @@ export function parseEntry(text: string): Entry {
 
 /** Where the EFI system partition of a GPT disk begins, in bytes. */
 export async function espOffset(disk: string): Promise<number> {
-  const handle = await open(disk, 'r');
-  try {
-    const { buffer } = await handle.read(Buffer.alloc(64 * SECTOR), 0, 64 * SECTOR, 0);
-    if (buffer.toString('latin1', SECTOR, SECTOR + 8) !== 'EFI PART') throw new Error(NO_ESP);
-    const table = Number(buffer.readBigUInt64LE(SECTOR + 72)) * SECTOR;
-    const count = buffer.readUInt32LE(SECTOR + 80);
-    const size = buffer.readUInt32LE(SECTOR + 84);
-    for (let index = 0; index < count; index++) {
-      const at = table + index * size;
-      if (at + size > buffer.length) break;
-      if (guidAt(buffer, at) === ESP) return Number(buffer.readBigUInt64LE(at + 32)) * SECTOR;
-    }
-    throw new Error(NO_ESP);
-  } finally {
-    await handle.close();
-  }
-}
-
-/** A GUID as it is written: its first three fields are little endian on disk. */
-function guidAt(bytes: Buffer, at: number): string {
-  const hex = (from: number, to: number) => bytes.toString('hex', at + from, at + to);
-  const swapped = (from: number, to: number) =>
-    Buffer.from(bytes.subarray(at + from, at + to))
-      .reverse()
-      .toString('hex');
-  return [swapped(0, 4), swapped(4, 6), swapped(6, 8), hex(8, 10), hex(10, 16)].join('-');
+  const esp = (await partitionsOf(disk)).find(({ type }) => type === ESP);
+  if (!esp) throw new Error('there is no EFI system partition');
+  return esp.start;
 }

@@ -105,7 +105,7 @@ export function registerMachines(lab: Command): void {
   lab
     .command('wipe <name>')
     .description('empty the disks of a machine that is off')
-    .option('--data-only', 'leave the system disk as it is')
+    .option('--data-only', "empty only the data disks, or Ceph's partition of the only disk")
     .action(async (name: string, flags: { dataOnly?: boolean }, command: Command) =>
       change(command, lab => lab.wipe(name, flags)),
     );

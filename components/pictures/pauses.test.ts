@@ -31,6 +31,7 @@ test('the chart has every recorded step of the book that calls `pauses`', async 
   const manifest = await compileBook(book);
   const outputs = readTimes(book, manifest)?.outputs ?? {};
   const calling = manifest.steps.filter(({ id, text }) => /^pauses /m.test(text) && id in outputs);
+  assert.ok(calling.length > 0, 'the record has no drill');
   assert.deepEqual(
     pausesIn(outputs).map(({ step, ledgers }) => [step, ledgers.length > 0]),
     calling.map(({ id }) => [id, true]),

@@ -31,7 +31,7 @@ export function inputsOf(plan: Plan | null, paths: StatePaths): Inputs {
 
 /** Those of an environment's variables that the step uses and that are set. */
 export function usedBy(step: Pick<Step, 'variables'>, env: Record<string, string>): Record<string, string> {
-  return Object.fromEntries(
-    step.variables.flatMap(name => (env[name] === undefined ? [] : [[name, env[name]]])),
-  );
+  const used: Record<string, string> = {};
+  for (const name of step.variables) if (env[name] !== undefined) used[name] = env[name];
+  return used;
 }

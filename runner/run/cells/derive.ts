@@ -12,11 +12,12 @@
  */
 import type { Step } from '../../book/manifest.ts';
 import type { Cell } from '../../events.ts';
+import { CellMap } from './cell-map.ts';
 import { exerciseState } from './exercise-state.ts';
 import { differing, type Folded, fold, invalidating, latest } from './fold.ts';
 import { type History, identityByName } from './history.ts';
 import { type Need, needsOf } from './needs.ts';
-import { type Book, type CellRef, keyOf } from './subjects.ts';
+import type { Book, CellRef } from './subjects.ts';
 
 /** Values of the variables that a step uses, for a subject. */
 export type Inputs = (step: Step, subject: string) => Record<string, string>;
@@ -37,10 +38,11 @@ const ONLY_ASKED = 'it runs only by its name, or by the command on its page';
 /** Derives lazily and remembers; make a new one after each event. */
 export class Cells {
   readonly #sources: Sources;
-  readonly #folded = new Map<string, Folded>();
-  readonly #stale = new Map<string, string | undefined>();
-  readonly #invalidated = new Map<string, string | undefined>();
-  readonly #rebuilds = new Map<string, number[]>();
+  readonly #folded = new CellMap<Folded>();
+  /** Null for a cell that isn't stale. */
+  readonly #stale = new CellMap<string | null>();
+  readonly #invalidated = new CellMap<string | null>();
+  readonly #rebuilds = new CellMap<number[]>();
 
   constructor(sources: Sources) {
     this.#sources = sources;
@@ -104,11 +106,12 @@ export class Cells {
   }
 
   folded(ref: CellRef): Folded {
-    return remembered(this.#folded, ref, () => {
-      const { history } = this.#sources;
-      const planned = ref.subject === 'workstation' ? 'workstation' : identityByName(ref.subject);
-      return fold(history.entries(ref.step, ref.subject), history.identity(ref.subject), planned);
-    });
+    const known = this.#folded.get(ref);
+    if (known) return known;
+    const { history } = this.#sources;
+    const planned = ref.subject === 'workstation' ? 'workstation' : identityByName(ref.subject);
+    const entries = history.entries(ref.step, ref.subject);
+    return this.#folded.set(ref, fold(entries, history.identity(ref.subject), planned));
   }
 
   /** Why it is stale, whatever has happened to it since it was proven; undefined when it is not. */
@@ -121,14 +124,12 @@ export class Cells {
     return this.#once(this.#invalidated, ref, invalidating);
   }
 
-  #once(known: Map<string, string | undefined>, ref: CellRef, differ: typeof differing): string | undefined {
+  #once(known: CellMap<string | null>, ref: CellRef, differ: typeof differing): string | undefined {
+    const reason = known.get(ref);
+    if (reason !== undefined) return reason ?? undefined;
     // Cycles are refused by lint; here they end.
-    const key = keyOf(ref);
-    if (!known.has(key)) {
-      known.set(key, undefined);
-      known.set(key, this.#findStale(ref, differ));
-    }
-    return known.get(key);
+    known.set(ref, null);
+    return known.set(ref, this.#findStale(ref, differ) ?? null) ?? undefined;
   }
 
   /** Done, and with nothing changed beneath it. */
@@ -238,22 +239,21 @@ export class Cells {
 
   /** The journal's positions at which the cell ran again with a change that makes the cells that build on it stale. */
   #rebuildsOf(ref: CellRef): number[] {
-    const key = keyOf(ref);
-    const known = this.#rebuilds.get(key);
+    const { versions } = this.folded(ref);
+    const step = versions.length > 1 && this.#sources.book.step(ref.step);
+    if (!step) return [];
+    const known = this.#rebuilds.get(ref);
     if (known) return known;
-    this.#rebuilds.set(key, []);
-    const step = this.#sources.book.step(ref.step);
-    const beneath = step ? this.#basis(step, ref.subject).flatMap(need => need.ways.flat()) : [];
-    const versions = step ? this.folded(ref).versions : [];
+    this.#rebuilds.set(ref, []);
+    const beneath = this.#basis(step, ref.subject).flatMap(need => need.ways.flat());
     const found = versions.flatMap(({ seq, ran, changed, digest }, index) => {
       const before = versions[index - 1];
       if (!before || !ran) return [];
       const moved = () =>
         beneath.some(each => this.#rebuildsOf(each).some(rebuild => before.seq < rebuild && rebuild < seq));
-      return changed || this.#doesOther(step!, before.digest, digest) || moved() ? [seq] : [];
+      return changed || this.#doesOther(step, before.digest, digest) || moved() ? [seq] : [];
     });
-    this.#rebuilds.set(key, found);
-    return found;
+    return this.#rebuilds.set(ref, found);
   }
 
   /** The needs that its result stands on. The stick is only a tool: a machine that runs doesn't depend on it. */
@@ -293,12 +293,3 @@ export class Cells {
 const workOf = ({ kind, on, for: role, text }: Step): string => JSON.stringify([kind, on, role, text]);
 
 const quoted = (value: string | undefined): string => (value === undefined ? 'not set' : `“${value}”`);
-
-function remembered<T>(map: Map<string, T>, ref: CellRef, make: () => T): T {
-  const key = keyOf(ref);
-  const known = map.get(key);
-  if (known !== undefined) return known;
-  const made = make();
-  map.set(key, made);
-  return made;
-}

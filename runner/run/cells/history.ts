@@ -14,6 +14,7 @@ import type {
 } from '../../events.ts';
 import { isGood } from '../../events.ts';
 import type { Recorded } from '../../journal/journal.ts';
+import { CellMap } from './cell-map.ts';
 
 export interface RunRecord {
   started: RunStarted;
@@ -38,7 +39,7 @@ export const identityByName = (machine: string): string => `plan:${machine}`;
 export const isOpen = (run: RunRecord): boolean => !run.finished || run.finished.outcome === 'lost';
 
 export class History {
-  #entries = new Map<string, Entry[]>();
+  #entries = new CellMap<Entry[]>();
   #runs = new Map<string, RunRecord>();
   #open = new Set<RunRecord>();
   #machines = new Map<string, { identity: string; bootId: string }>();
@@ -57,7 +58,7 @@ export class History {
   }
 
   entries(step: string, subject: string): Entry[] {
-    return this.#entries.get(key(step, subject)) ?? [];
+    return this.#entries.get({ step, subject }) ?? [];
   }
 
   /** The journal's position at which a cell was first proven, on any installation of its machine. */
@@ -129,10 +130,8 @@ export class History {
   }
 
   #push(step: string, subject: string, entry: Entry): void {
-    const entries = this.#entries.get(key(step, subject));
+    const entries = this.#entries.get({ step, subject });
     if (entries) entries.push(entry);
-    else this.#entries.set(key(step, subject), [entry]);
+    else this.#entries.set({ step, subject }, [entry]);
   }
 }
-
-const key = (step: string, subject: string): string => `${step} ${subject}`;

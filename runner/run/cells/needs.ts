@@ -2,6 +2,7 @@
 
 import type { Step } from '../../book/manifest.ts';
 import { cellNeeds } from '../../book/order.ts';
+import { CellMap } from './cell-map.ts';
 import type { Book, CellRef } from './subjects.ts';
 
 export interface Need {
@@ -14,15 +15,12 @@ export interface Need {
 
 /** Remembered for as long as the book is: it changes with nothing else. */
 export function needsOf(book: Book, step: Step, subject: string): Need[] {
-  const ofBook = remembered.get(book) ?? new Map<string, Need[]>();
-  remembered.set(book, ofBook);
-  const key = `${step.id} ${subject}`;
-  const needs = ofBook.get(key) ?? findNeeds(book, step, subject);
-  ofBook.set(key, needs);
-  return needs;
+  const ofBook = remembered.get(book) ?? remembered.set(book, new CellMap()).get(book)!;
+  const ref = { step: step.id, subject };
+  return ofBook.get(ref) ?? ofBook.set(ref, findNeeds(book, step, subject));
 }
 
-const remembered = new WeakMap<Book, Map<string, Need[]>>();
+const remembered = new WeakMap<Book, CellMap<Need[]>>();
 
 const findNeeds = (book: Book, step: Step, subject: string): Need[] =>
   cellNeeds(book.manifest.steps, step, subject, one => book.subjects(one.id)).map(need => ({

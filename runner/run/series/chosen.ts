@@ -49,6 +49,9 @@ function spanOf(manifest: Manifest, name: string): Span {
   const before = own[0]
     ? pages.slice(0, pages.indexOf(own[0]))
     : pages.filter(page => !later.includes(page.part));
-  const count = (of: typeof pages) => steps.filter(step => of.some(({ slug }) => slug === step.page)).length;
+  const count = (of: typeof pages) => {
+    const slugs = new Set(of.map(({ slug }) => slug));
+    return steps.filter(({ page }) => slugs.has(page)).length;
+  };
   return { first: count(before), next: count(before) + count(own) };
 }

@@ -83,6 +83,13 @@ export async function startServer({ runner, paths, site, port }: ServerOptions):
   };
 }
 
+/** Rejects as `startServer` would for this port. */
+export async function assertPortFree(port: number): Promise<void> {
+  const http = createServer();
+  await listen(http, port);
+  await new Promise(done => http.close(done).closeAllConnections());
+}
+
 /** Why a port can't be had, and what to do, by the system's name for it. */
 const NO_PORT: Record<string, { is: string; next: string }> = {
   EADDRINUSE: { is: 'is taken', next: 'Choose another with --port.' },

@@ -161,6 +161,7 @@ test('a port that is taken is named, and nothing is left behind', { timeout: 600
   assert.equal((await once(taken, 'close'))[0], 2);
   assert.match(said, /port \d+ is taken\n {2}→ /);
   assert.equal(existsSync(join(other, 'server.json')), false);
+  assert.equal(existsSync(join(other, 'site')), false, 'the pages were built first');
   await end(first.child);
 });
 

@@ -21,7 +21,7 @@ import {
 } from '../../../server/address-file.ts';
 import { serveCommands } from '../../../server/commands.ts';
 import { hasDisplay, openBrowser } from '../../../server/open-browser.ts';
-import { type RunningServer, startServer } from '../../../server/server.ts';
+import { assertPortFree, type RunningServer, startServer } from '../../../server/server.ts';
 import { prepareSite } from '../../../server/site-cache.ts';
 import { planChanged, watchBookAndPlan } from '../../../server/watch.ts';
 import { BOOK_FOLDER, CHECKOUT } from '../../../state.ts';
@@ -37,6 +37,8 @@ export async function start(at: Globals, options: StartOptions): Promise<void> {
   const port = portOf(options.port);
   const running = await runningAt(at.paths.server);
   if (running) return pointTo(running, at, options);
+  // Building the pages can take minutes.
+  if (port) await assertPortFree(port);
   const { runner, planProblem } = await open(at);
   let server: RunningServer;
   try {

@@ -13,9 +13,10 @@ test('bash offers steps, chapters and machines, with no kfs on PATH', t => {
   const book = bookFolder(t, {
     'content/docs/1/1-one.mdx': `---\ntitle: One\n---\n\n## Do it\n\n${step('make', 'x', 'on="workstation"')}`,
   });
+  const completion = spawnSync(KFS, ['complete', 'bash'], { encoding: 'utf8' }).stdout;
   const offered = (...words: string[]) => {
     // Debian's bash-completion gives the words; here they are given by hand.
-    const script = `source <('${KFS}' complete bash)
+    const script = `${completion}
       _get_comp_words_by_ref() { words=(./kfs ${words.join(' ')}); cword=$((\${#words[@]} - 1)); cur=\${words[cword]}; }
       __kfs_complete; printf '%s\\n' "\${COMPREPLY[@]}"`;
     const env = { ...process.env, PATH: '/usr/bin:/bin' };

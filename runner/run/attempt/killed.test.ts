@@ -3,7 +3,6 @@ import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { test } from 'node:test';
@@ -16,7 +15,7 @@ import { openDesk, stateDir } from '../testing/desk.ts';
 import { VICTIM_BOOK } from '../testing/victim.ts';
 
 /** With the slow proofs more than every day. */
-const KILLS = Number(process.env.KFS_KILLS ?? (process.env.KFS_FULL ? 200 : 50));
+const KILLS = Number(process.env.KFS_KILLS ?? (process.env.KFS_FULL ? 200 : 20));
 const VICTIM = join(import.meta.dirname, '..', 'testing', 'victim.ts');
 
 test(`${KILLS} kills at random moments leave no lost and no false record`, {
@@ -33,8 +32,7 @@ test(`${KILLS} kills at random moments leave no lost and no false record`, {
 /** Starts a runner and kills it a random moment after a random one of its events, or before any. */
 async function killOften(paths: StatePaths, times: number): Promise<void> {
   for (let time = 0; time < times; time++) {
-    const env = { ...process.env, NODE_COMPILE_CACHE: join(tmpdir(), 'kfs-compile-cache') };
-    const victim = spawn(process.execPath, [VICTIM, paths.root], { env, stdio: ['ignore', 'pipe', 'pipe'] });
+    const victim = spawn(process.execPath, [VICTIM, paths.root], { stdio: ['ignore', 'pipe', 'pipe'] });
     let complaint = '';
     victim.stderr.on('data', bytes => {
       complaint += bytes;

@@ -1,5 +1,7 @@
 import { defineConfig } from '@playwright/test';
+import { findProgram } from '../base/host-packages.ts';
 import { chromiumPath } from '../runner/publish/pdf/chromium-path.ts';
+import { HEADLESS_SHELL } from './harness/packages.ts';
 
 /** Real Chromium, from the system: nothing is downloaded. */
 export default defineConfig({
@@ -20,8 +22,9 @@ export default defineConfig({
     screenshot: 'only-on-failure',
     trace: process.env.KFS_TRACE ? 'retain-on-failure' : 'off',
     launchOptions: {
-      executablePath: chromiumPath(),
-      args: process.getuid?.() === 0 ? ['--no-sandbox'] : [],
+      executablePath: process.env.CHROMIUM ?? findProgram(HEADLESS_SHELL.probe) ?? chromiumPath(),
+      // An emulated graphics card costs more than drawing without one.
+      args: ['--disable-gpu', ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])],
     },
   },
 });

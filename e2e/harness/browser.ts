@@ -1,10 +1,12 @@
 /** End-to-end tests in a real Chromium, by Playwright. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { z } from 'zod';
+import { ensurePackages } from '../../base/host-packages.ts';
 import { readJson } from '../../base/json-file.ts';
 import { runOffline } from './offline.ts';
-import { CHROMIUM, NAMESPACES, SSH } from './packages.ts';
+import { CHROMIUM, HEADLESS_SHELL, NAMESPACES, SSH } from './packages.ts';
 import { NOTHING, type Suite, tool, withFailures } from './suite.ts';
 import { testFiles } from './unit.ts';
 
@@ -39,6 +41,12 @@ function causeOf({ status, results }: z.infer<typeof testSchema>): string {
 const filesWith = (filter = ''): string[] =>
   testFiles(['e2e/*.spec.ts']).filter(file => file.includes(filter));
 
+/** Only Debian has the package, and the tests also pass without it. */
+async function offerHeadlessShell(): Promise<void> {
+  if (!existsSync('/usr/lib/chromium/chromium')) return;
+  await ensurePackages([HEADLESS_SHELL], text => process.stdout.write(`${text}\n`)).catch(() => {});
+}
+
 export const browserSuite: Suite = {
   name: 'browser',
   scope: 'quick',
@@ -47,6 +55,7 @@ export const browserSuite: Suite = {
   beside: true,
   matches: filter => filesWith(filter).length > 0,
   async run({ output, signal, filter }) {
+    await offerHeadlessShell();
     const report = join(output, 'report.json');
     const args = [
       'test',

@@ -5,6 +5,11 @@ import { chromiumPath } from '../../runner/publish/pdf/chromium-path.ts';
 const named = (name: string, probe: string, why: string): HostPackage => ({ package: name, probe, why });
 
 export const CHROMIUM = named('chromium', chromiumPath(), 'a real browser for the pages');
+export const HEADLESS_SHELL = named(
+  'chromium-headless-shell',
+  'chromium-headless-shell',
+  'Chromium without its windows, which runs the tests sooner',
+);
 export const CERTUTIL = named('libnss3-tools', 'certutil', 'gives Chromium a CA to trust');
 export const POPPLER = named('poppler-utils', 'pdfinfo', 'reads the printed book');
 export const SHELLCHECK = named('shellcheck', 'shellcheck', "kfs lint looks at every step's shell with it");

@@ -9,7 +9,7 @@
   uses: ['{components,pages}/**', astro.config.mjs]
 - suite: one-machine
   title: One machine
-  tests: The cluster survives a reboot, a power cut, and parts that are broken on purpose. It passes the conformance tests of the chapter Proof.
+  tests: A machine with a single disk survives a reboot, a power cut, and parts that are broken on purpose. It passes the conformance tests of the chapter Proof.
   source: e2e/book/lab-book.ts
   chapters: &all [before, one-machine, many-machines, living-with-it, appendices]
   uses: [content/cis.yaml]
@@ -22,7 +22,7 @@
 - suite: models
   title: Hardware
   tests: An emulated office PC, an old server, and a Proxmox guest go from their reports to a healthy etcd. The watchdog restarts the PC.
-  untried: a laptop's lid, and the drills of Proof on one disk
+  untried: a laptop's lid
   source: e2e/book/models.ts
   chapters: *one
 - suite: exercises
@@ -67,7 +67,7 @@
   uses: [*restore]
 - suite: rolling
   title: Upgrades
-  tests: Three machines go from Kubernetes 1.36 to 1.37 and back, and get a new operating system. One returns to its old root after three kinds of failure.
+  tests: Three machines go from Kubernetes 1.36 to 1.37 and back, and get a new operating system. The one with a single disk returns to its old root after three kinds of failure.
   untried: a new major version of Debian or Ceph, and a UPS
   source: e2e/living/rolling.ts
   chapters: *all

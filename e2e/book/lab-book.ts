@@ -7,12 +7,14 @@
 import { join } from 'node:path';
 import { compileBook } from '../../runner/book/compile.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
+import { setInPlan } from '../../runner/plan/edit.ts';
+import { SYSTEM_DISK } from '../../runner/plan/plan.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { NFS } from '../harness/packages.ts';
 import type { Counts, Suite, SuiteContext } from '../harness/suite.ts';
 import { searchSecrets, watchMachine } from '../secrets/after-run.ts';
 import { inLab } from './book-lab.ts';
-import { firstRun, oneTest, runBook, succeeds, sumOf } from './book-run.ts';
+import { firstRun, oneTest, runBook, succeeds, sumOf, untilFailure } from './book-run.ts';
 import { countControls } from './cis.ts';
 import { inFreshLab } from './fresh-lab.ts';
 import { measuredIn } from './measured.ts';
@@ -44,9 +46,22 @@ export const oneMachineSuite: Suite = {
   scope: 'full',
   minutes: 90,
   about:
-    "lab-book from an empty disk, with every check after the reboot and the power cut, Kubernetes' own tests, the CIS benchmark, and the secrets",
-  run: context => labBookSuite.run({ ...context, full: true, fresh: true }),
+    "lab-book on one empty disk, with every check after the reboot and the power cut, Kubernetes' own tests, the CIS benchmark, and the secrets",
+  run: inLab(context =>
+    inFreshLab('one-machine', context, state =>
+      untilFailure([
+        () => useOneDisk(state, context.signal),
+        () => bookInLab(state, { ...context, full: true, fresh: true }),
+      ]),
+    ),
+  ),
 };
+
+/** The other suites with one machine give it two disks. */
+function useOneDisk(state: string, signal: AbortSignal): Promise<Counts> {
+  setInPlan(statePaths(state).plan, ['machines', 0, 'data'], [SYSTEM_DISK]);
+  return succeeds(state, ['lab', 'up', '--closed', '--no-power'], signal);
+}
 
 /** The lab writes the plan, so the run that proves begins below the step that would have written it. */
 async function bookInLab(state: string, context: SuiteContext): Promise<Counts> {

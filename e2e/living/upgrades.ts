@@ -15,7 +15,7 @@ const FORMER = Object.fromEntries(loadFormer().map(({ name, version }) => [name,
 export async function buildFormer(household: Household): Promise<string[]> {
   const ids = shortestWay(await compileBook(CHECKOUT), 'drill-pauses', MACHINES.length);
   await household.kfs('lab', 'up', '--closed', '--no-power');
-  await household.kfs('plan', 'add', '2');
+  await household.kfs('plan', 'add', 'name=n2', 'name=n3,data=system');
   await household.kfs('lab', 'up', '--closed', '--no-power');
   appendFileSync(household.lab.paths.plan, `versions: ${JSON.stringify(FORMER)}\n`);
   await household.kfs('run', ...ids, '--destroy', ...MACHINES);

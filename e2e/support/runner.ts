@@ -5,7 +5,6 @@ import { once } from 'node:events';
 import {
   appendFileSync,
   cpSync,
-  existsSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
@@ -20,10 +19,7 @@ import { execa } from 'execa';
 import { cannotRunSshd, TestSshd } from '../../runner/machine/testing/sshd.ts';
 
 const CHECKOUT = resolve(import.meta.dirname, '..', '..');
-/** The pinned one, whatever started the tests. */
-const PINNED = join(CHECKOUT, 'node_modules', '.bin', 'node');
-const NODE = existsSync(PINNED) ? PINNED : process.execPath;
-const KFS = join(CHECKOUT, 'runner', 'cli', 'main.ts');
+const KFS = join(CHECKOUT, 'kfs');
 
 export class BookRunner {
   readonly book: string;
@@ -63,7 +59,7 @@ export class BookRunner {
   /** Starts the program (again), by default on another port each time. */
   async up(port = '0'): Promise<void> {
     const args = ['start', '--json', '--no-open', '--port', port, '--book', this.book, '--state', this.state];
-    const child = spawn(NODE, [KFS, ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
+    const child = spawn(KFS, args, { stdio: ['ignore', 'pipe', 'inherit'] });
     this.#process = child;
     const gone = once(child, 'close').then(([code]) =>
       Promise.reject(new Error(`kfs start ended with ${code}`)),
@@ -92,7 +88,7 @@ export class BookRunner {
 
   /** Starts another command for the same book and state directory. */
   kfs(...words: string[]) {
-    return execa(NODE, [KFS, '--book', this.book, '--state', this.state, ...words], {
+    return execa(KFS, ['--book', this.book, '--state', this.state, ...words], {
       reject: false,
       all: true,
       stdin: 'ignore',

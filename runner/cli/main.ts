@@ -1,6 +1,4 @@
 /** The command line's table of contents: every command is a file of its name. */
-import { enableCompileCache } from 'node:module';
-import { join } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
 import { useBorrowed } from '../../base/borrowed.ts';
 import manifest from '../../package.json' with { type: 'json' };
@@ -147,8 +145,6 @@ function report(error: unknown, json: boolean): number {
 }
 
 if (import.meta.main) {
-  // The stripped and compiled sources of an earlier start; where it cannot be written it starts without.
-  enableCompileCache(join(import.meta.dirname, '..', '..', 'node_modules', '.cache', 'kfs-compiled'));
   useBorrowed();
   await main(process.argv.slice(2));
 }

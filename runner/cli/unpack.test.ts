@@ -32,7 +32,8 @@ function write(file: string, text: string, mode = 0o644): void {
 function project(root: string, modules: string): string {
   for (const file of ['kfs', 'runner/cli/unpack.sh']) cpSync(join(CHECKOUT, file), join(root, file));
   write(join(root, 'runner', 'cli', 'main.ts'), 'first');
-  const node = '#!/bin/sh\nif [ "$1" = --version ]; then echo v24.0.0; else echo "$1"; fi\n';
+  const node =
+    '#!/bin/sh\nif [ "$1" = --version ]; then echo v24.0.0; else shift $(($# - 1)); echo "$1"; fi\n';
   write(join(modules, `node-linux-${process.arch}`, 'bin', 'node'), node, 0o755);
   return join(root, 'kfs');
 }

@@ -9,7 +9,7 @@ import { type Browser, chromium, type Page } from '@playwright/test';
 import type { TestSshd } from '../../../runner/machine/testing/sshd.ts';
 import { chromiumPath } from '../../../runner/publish/pdf/chromium-path.ts';
 
-const KFS = resolve(import.meta.dirname, '..', '..', '..', 'runner', 'cli', 'main.ts');
+const KFS = resolve(import.meta.dirname, '..', '..', '..', 'kfs');
 const CHROMIUM = chromiumPath();
 /** After a run: what it tidies up in the background is done. In milliseconds. */
 const REST = 300;
@@ -50,7 +50,7 @@ export class ChapterInChromium implements AsyncDisposable {
     writePlan(dir, sshd);
     const argv = ['start', '--json', '--no-open', '--port', '0'];
     argv.push('--book', join(dir, 'book'), '--state', join(dir, 'state'));
-    const kfs = spawn(process.execPath, [KFS, ...argv], { stdio: ['ignore', 'pipe', 'inherit'] });
+    const kfs = spawn(KFS, argv, { stdio: ['ignore', 'pipe', 'inherit'] });
     const chapter = new ChapterInChromium(dir, kfs);
     try {
       const gone = once(kfs, 'exit').then(() => Promise.reject(new Error('kfs start ended')));

@@ -46,9 +46,8 @@ export function readCandidate(file: string): string | undefined {
 export async function workingPassphrase(file: string, typed: string): Promise<string | undefined> {
   // Earlier versions took the byte order mark of a file for a part of the passphrase.
   for (const passphrase of [typed, `\uFEFF${typed}`]) {
-    const { status } = await spawned('openssl', ['pkey', '-in', file, '-passin', 'fd:3', '-noout'], {
-      passphrase,
-    });
+    // With a wrong passphrase, `openssl pkey` would try several formats, and run scrypt for each.
+    const { status } = await spawned('openssl', ['pkcs8', '-in', file, '-passin', 'fd:3'], { passphrase });
     if (status === 0) return passphrase;
   }
   return undefined;

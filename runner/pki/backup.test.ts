@@ -107,7 +107,7 @@ test('keys that are there are never overwritten', async () => {
   await assert.rejects(restore(state, file, [], mustNotAsk), refused(/there are keys in .* already/));
   const other = fullState();
   rmSync(join(other.pki, 'root'), { recursive: true });
-  init(lab(), other);
+  init(lab(), other, { parts: ['root'] });
   await assert.rejects(
     restore(other, file, ['root/ca.key'], knows),
     refused(/is there already, and differs/),
@@ -116,7 +116,7 @@ test('keys that are there are never overwritten', async () => {
 });
 
 test('the root key alone comes back from a backup', async () => {
-  const other = fullState();
+  const other = copyOfState();
   const key = readFileSync(join(other.pki, 'root', 'ca.key'), 'utf8');
   const own = join(other.root, 'own.pem');
   await backup(other, own, knows);
@@ -128,7 +128,7 @@ test('the root key alone comes back from a backup', async () => {
 });
 
 test('a later backup never takes the place of the one that holds the key of the root', async () => {
-  const other = fullState();
+  const other = copyOfState();
   const first = join(other.root, 'first.pem');
   assert.match(await backup(other, first, knows), /, with the key of the root$/);
   const before = readFileSync(first, 'utf8');
@@ -136,11 +136,19 @@ test('a later backup never takes the place of the one that holds the key of the 
   rmSync(join(other.pki, 'root', 'ca.key'));
   await assert.rejects(backup(other, first, mustNotAsk), refused(/contains the root's key/));
   assert.equal(readFileSync(first, 'utf8'), before);
-  const later = join(other.root, 'later.pem');
+  const later = join(other.root, 'third.pem');
   assert.match(await backup(other, later, mustNotAsk), /, without the key of the root$/);
   await backup(other, later, mustNotAsk);
   await assert.rejects(restore(other, later, ['root/ca.key'], knows), refused(/is not in the backup/));
   await restore(other, first, ['root/ca.key'], knows);
+});
+
+test('a backup that Windows has saved again still opens', async () => {
+  const other = emptyState();
+  const saved = join(other.root, 'windows.pem');
+  writeFileSync(saved, `\uFEFF${readFileSync(file, 'utf8').replaceAll('\n', '\r\n')}`);
+  await restore(other, saved, [], knows);
+  assert.deepEqual(contents(other.pki), contents(state.pki));
 });
 
 test('a wrong passphrase opens nothing', async () => {

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { z } from 'zod';
-import { ensurePackages } from '../../base/host-packages.ts';
+import { ensurePackages, installLine } from '../../base/host-packages.ts';
 import { readJson } from '../../base/json-file.ts';
 import { runOffline } from './offline.ts';
 import { CHROMIUM, HEADLESS_SHELL, NAMESPACES, SSH } from './packages.ts';
@@ -44,7 +44,12 @@ const filesWith = (filter = ''): string[] =>
 /** Only Debian has the package, and the tests also pass without it. */
 async function offerHeadlessShell(): Promise<void> {
   if (!existsSync('/usr/lib/chromium/chromium')) return;
-  await ensurePackages([HEADLESS_SHELL], text => process.stdout.write(`${text}\n`)).catch(() => {});
+  const say = (text: string) => process.stdout.write(`${text}\n`);
+  await ensurePackages([HEADLESS_SHELL], say).catch(() =>
+    say(
+      `These tests use the slower, full Chromium. For the faster one, run ${installLine([HEADLESS_SHELL])}`,
+    ),
+  );
 }
 
 export const browserSuite: Suite = {

@@ -1,5 +1,6 @@
 /** All suites, in the order in which they run. Within a scope, what fails fast comes first. */
 import { join } from 'node:path';
+import { withAstroLock } from '../../runner/publish/build-site.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { agedSuite } from '../aged/suite.ts';
 import { bareSuite, workstationsSuite } from '../bare/suites.ts';
@@ -41,7 +42,16 @@ import { unitSuite } from './unit.ts';
 /** TypeScript 7, which is many times faster. Astro still needs version 6. */
 const TSC = join(CHECKOUT, 'node_modules/typescript-native/bin/tsc');
 
+const TYPE_CHECKS: [string, string[]][] = [
+  [TSC, ['-p', 'runner']],
+  [TSC, ['-p', 'components/browser']],
+  [TSC, ['-p', 'e2e']],
+  [tool('astro'), ['check', '--minimumFailingSeverity', 'error']],
+];
+
 export const SUITES: Suite[] = [
+  // It mostly waits, so it runs beside all the others.
+  browserSuite,
   {
     name: 'style',
     scope: 'quick',
@@ -60,18 +70,8 @@ export const SUITES: Suite[] = [
     name: 'types',
     scope: 'quick',
     about: 'TypeScript: the runner without DOM, the page without Node, the site',
-    run: context =>
-      countCommands(
-        [
-          [TSC, ['-p', 'runner']],
-          [TSC, ['-p', 'components/browser']],
-          [TSC, ['-p', 'e2e']],
-          [tool('astro'), ['check', '--minimumFailingSeverity', 'error']],
-        ],
-        context,
-      ),
+    run: context => withAstroLock(() => countCommands(TYPE_CHECKS, context), context.signal),
   },
-  browserSuite,
   firstPagesSuite,
   unitSuite(
     {

@@ -69,7 +69,9 @@ export const outputOf = (page: Page, step: string) =>
   page.locator(`kfs-step[data-step="${step}"] .xterm-rows`);
 
 export async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  // Our pages have no frames, for which axe would open a second tab. Describing the elements that pass takes long.
+  const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] });
+  const { violations } = await axe.analyze();
   expect(
     violations.map(({ id, nodes }) => `${id}: ${nodes.map(node => node.target.join(' ')).join(', ')}`),
   ).toEqual([]);

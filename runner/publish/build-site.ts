@@ -44,8 +44,7 @@ export async function buildSite(options: BuildOptions): Promise<void> {
   const [fresh, old] = [`${out}.new-${process.pid}`, `${out}.old-${process.pid}`];
   try {
     const build = () => runAstro({ ...options, out: join(aside, 'site') }, join(aside, 'cache'));
-    // Astro keeps the list of chapters in the checkout, so two builds at once would read each other's.
-    await withLock(join(CACHE, 'build.lock'), build, Number.POSITIVE_INFINITY, options.signal);
+    await withAstroLock(build, options.signal);
     await mkdir(dirname(out), { recursive: true });
     await cp(join(aside, 'site'), fresh, { recursive: true });
     for (const [name, file] of Object.entries(options.files ?? {}))
@@ -55,6 +54,12 @@ export async function buildSite(options: BuildOptions): Promise<void> {
   } finally {
     for (const folder of [aside, fresh, old]) await rm(folder, { recursive: true, force: true });
   }
+}
+
+/** Astro keeps the list of chapters in the checkout, so two of its commands at once would read each other's. */
+export async function withAstroLock<T>(work: () => Promise<T>, signal?: AbortSignal): Promise<T> {
+  await mkdir(CACHE, { recursive: true });
+  return withLock(join(CACHE, 'build.lock'), work, Number.POSITIVE_INFINITY, signal);
 }
 
 /** `out` is replaced as a whole: refuse a folder that no build has made. */

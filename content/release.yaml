@@ -1,18 +1,22 @@
 # The suites that an edition must pass. `kfs test --release` runs them, and the page Times and sizes shows them.
 # A pass holds until one of these changes: a step in `chapters`, the suite's `source` with its imports, or the program.
-# Files under `uses` count only for the suites that name them.
+# Files under `uses` count only for the suites that name them, unless the rest of the program imports them.
 - suite: bare
   title: A bare Debian
   tests: An ordinary user follows the README in a minimal Debian 13, and runs a step.
   source: e2e/bare/suites.ts
   chapters: [before]
-  uses: ['{components,pages}/**', astro.config.mjs]
+  uses:
+    - '{components,pages}/**'
+    - astro.config.mjs
+    - runner/{server,publish}/**
+    - runner/cli/commands/{start/**,start.ts,build.ts,export.ts}
 - suite: one-machine
   title: One machine
   tests: A machine with a single disk survives a reboot, a power cut, and parts that are broken on purpose. It passes the conformance tests of the chapter Proof.
   source: e2e/book/lab-book.ts
   chapters: &all [before, one-machine, many-machines, living-with-it, appendices]
-  uses: [content/cis.yaml]
+  uses: [&cis '{content/cis.yaml,runner/cis/**,runner/cli/commands/cis.ts}']
 - suite: by-hand
   title: Pasting the steps
   tests: The steps for one machine work without the runner.
@@ -50,14 +54,16 @@
   title: Block volumes
   tests: PostgreSQL and SQLite keep every commit through a power cut, a pulled cable, a freeze, a stopped kubelet, and a restart of the switch.
   source: e2e/volumes/suites.ts
-  chapters: *all
+  chapters: [before, one-machine, many-machines, appendices]
 - suite: applications
   title: Applications
   tests: On one machine, a browser's data in Miniflux outlives a power cut, and comes back from the backup. Traefik passes Gateway API's conformance tests for HTTP.
   untried: phones, and five of those tests, which need an address for each Gateway
   source: e2e/living/applications.ts
-  chapters: *all
-  uses: [&restore 'runner/{cluster,cli/commands}/restore/**']
+  chapters:
+    [before, one-machine, living-with-it/applications, living-with-it/backups, living-with-it/restoring,
+     living-with-it/renewal]
+  uses: [&restore 'runner/{cluster,cli/commands}/restore{.ts,/**}']
 - suite: restored
   title: Restoring
   tests: A backup becomes a cluster in a rehearsal, and on three blank machines from an empty workstation. etcd comes back after two of three members have lost their data.
@@ -71,7 +77,7 @@
   untried: a new major version of Debian or Ceph, and a UPS
   source: e2e/living/rolling.ts
   chapters: *all
-  uses: [&upgrade 'runner/{cluster,cli/commands}/upgrade/**']
+  uses: [&upgrade 'runner/{cluster,cli/commands}/upgrade{.ts,/**}']
 - suite: third-edition
   title: The third edition
   tests: One machine comes along with its data.
@@ -83,10 +89,10 @@
   tests: Three machines come along with their data.
   source: e2e/upgraded/suite.ts
   chapters: *upgraded
-  uses: [*upgrade, content/cis.yaml]
+  uses: [*upgrade, *cis]
 - suite: first-edition
   title: The first edition
   tests: One machine comes along with its data.
   source: e2e/upgraded/suite.ts
   chapters: *upgraded
-  uses: [*upgrade, content/cis.yaml]
+  uses: [*upgrade, *cis]

@@ -20,6 +20,10 @@ const FILES = {
   'e2e/a/suite.ts': "import './trial.ts';",
   'e2e/a/trial.ts': '',
   'e2e/b/suite.ts': '',
+  'runner/cli/main.ts': "import('../b/x.ts');",
+  'runner/run.ts': "import './b/shared.ts';",
+  'runner/b/shared.ts': '',
+  'runner/b/x.ts': '',
 };
 
 const CHANGES: [string, Record<string, string>, string[]][] = [
@@ -34,7 +38,8 @@ const CHANGES: [string, Record<string, string>, string[]][] = [
   ["a step's limit", { 'content/docs/part/one.mdx': page('one', { attributes: 'settle="1m"' }) }, ['a', 'b']],
   ['a later step', { 'content/docs/part/one-more.mdx': page('two', { text: 'false' }) }, ['b']],
   ['the program', { 'software/image/script': '' }, ['a', 'b']],
-  ['a part that one suite uses', { 'runner/b/x.ts': '' }, ['b']],
+  ['a part that one suite uses', { 'runner/b/x.ts': ';' }, ['b']],
+  ['a file of that part which the rest imports', { 'runner/b/shared.ts': ';' }, ['a', 'b']],
   ["a suite's import", { 'e2e/a/trial.ts': ';' }, ['a']],
   ["a suite's script", { 'e2e/b/trial.sh': '' }, ['b']],
 ];

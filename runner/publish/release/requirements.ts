@@ -26,7 +26,10 @@ export interface Requirement extends z.infer<typeof writtenSchema> {
 }
 
 const PROGRAM = ['kfs', '{base,runner,lab,software}/**'];
-const NOT_RUN = /\.md$|\.test\.ts$|_test\.go$|\/(testing|__pycache__)\/|^runner\/publish\/(pdf|release)\//;
+const NOT_RUN =
+  /\.md$|\.(test|bench)\.ts$|_test\.go$|\/(testing|__pycache__)\/|^runner\/publish\/(pdf|release)\//;
+/** Each loads only the command, suite, or benchmark that is asked for. */
+const DISPATCHERS = ['main', 'commands/test', 'commands/bench'].map(name => `runner/cli/${name}.ts`);
 
 /** A book without `content/release.yaml` has none. */
 export function requirementsOf(checkout: string, manifest: Manifest): Requirement[] {
@@ -40,11 +43,23 @@ export function requirementsOf(checkout: string, manifest: Manifest): Requiremen
   const digestsOf = (files: string[]) =>
     files.toSorted().map(file => [file, hash('sha256', readFileSync(join(checkout, file)))]);
   const special = new Set(filesOf(written.flatMap(({ uses }) => uses)));
-  const common = [digestsOf(filesOf(PROGRAM).filter(file => !special.has(file))), dependenciesOf(checkout)];
+  const program = filesOf(PROGRAM);
+  const withImports = (files: string[]) => {
+    const modules = files.filter(file => file.endsWith('.ts') && program.includes(file));
+    const imported = modulesBehind(modules, checkout, DISPATCHERS).filter(file => special.has(file));
+    return [...new Set([...files, ...imported])];
+  };
+  const common = [
+    digestsOf(withImports(program.filter(file => !special.has(file)))),
+    dependenciesOf(checkout),
+  ];
   const passes = readPasses(checkout);
   return written.map(one => {
     const scripts = `${dirname(one.source)}/!(*.ts)`;
-    const own = [...modulesBehind(filesOf([one.source]), checkout), ...filesOf([scripts, ...one.uses])];
+    const own = [
+      ...modulesBehind(filesOf([one.source]), checkout),
+      ...withImports(filesOf([scripts, ...one.uses])),
+    ];
     const digest = hash('sha256', JSON.stringify([common, digestsOf(own), stepsIn(manifest, one.chapters)]));
     const lastPass = passes[one.suite];
     return { ...one, digest, lastPass, isMet: lastPass?.digest === digest };

@@ -46,7 +46,7 @@ export async function wipeDisks(
   for (let index = dataOnly ? 1 : 0; index <= machine.data.length; index++)
     await blank(files.disk(index), diskBytes(machine, index, settings));
   const system = files.disk(0);
-  if (!machine.osd || !existsSync(system)) return;
+  if (!dataOnly || !machine.osd || !existsSync(system)) return;
   const osd = (await partitionsOf(system)).find(({ label }) => label === 'osd');
   if (!osd) return;
   await run(['fallocate', '--punch-hole', `--offset=${osd.start}`, `--length=${osd.size}`, system], {

@@ -15,7 +15,8 @@ export interface Need {
 
 /** Remembered for as long as the book is: it changes with nothing else. */
 export function needsOf(book: Book, step: Step, subject: string): Need[] {
-  const ofBook = remembered.get(book) ?? remembered.set(book, new CellMap()).get(book)!;
+  if (!remembered.has(book)) remembered.set(book, new CellMap());
+  const ofBook = remembered.get(book)!;
   const ref = { step: step.id, subject };
   return ofBook.get(ref) ?? ofBook.set(ref, findNeeds(book, step, subject));
 }

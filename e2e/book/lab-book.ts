@@ -86,7 +86,7 @@ async function prove(
   state: string,
   record: string,
   ends: (string | undefined)[],
-  { signal, fresh }: SuiteContext,
+  { signal, fresh, full }: SuiteContext,
 ): Promise<{ counts: Counts; begun: string | undefined }> {
   const { steps } = await compileBook(CHECKOUT);
   const counts: Counts[] = [];
@@ -97,9 +97,9 @@ async function prove(
     if (sumOf(...counts).failed > 0) break;
     await countStrayPackets(state, signal);
     const upTo = to === undefined ? [] : ['--to', to];
-    const beginning = fresh ? ['--fresh'] : [];
+    const checkpoints = [...(fresh ? ['--fresh'] : []), ...(full ? ['--no-save'] : [])];
     counts.push(
-      await runBook(state, ['--from', from, ...upTo, '--prove', '--destroy', 'n1', ...beginning], signal),
+      await runBook(state, ['--from', from, ...upTo, '--prove', '--destroy', 'n1', ...checkpoints], signal),
     );
     begun ??= firstRun(state);
     from = steps[steps.findIndex(({ id }) => id === to) + 1]!.id;

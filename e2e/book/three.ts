@@ -28,11 +28,20 @@ export const threeSuite: Suite = {
         () =>
           runBook(
             state,
-            ['--from', 'plan-show', '--fresh', '--prove', '--destroy', 'n1', ...SECOND_AND_THIRD],
+            [
+              '--from',
+              'plan-show',
+              '--fresh',
+              '--no-save',
+              '--prove',
+              '--destroy',
+              'n1',
+              ...SECOND_AND_THIRD,
+            ],
             signal,
           ),
         () => writeRecord(state, record, signal),
-        () => runBook(state, ['--twice'], signal),
+        () => runBook(state, ['--twice', '--no-save'], signal),
         () => apiWasThere(record, signal),
         ...staysSafe(state, signal),
       ]);

@@ -31,6 +31,7 @@ interface RunFlags extends ShownFlags {
   twice?: boolean;
   dryRun?: boolean;
   fresh?: boolean;
+  save: boolean;
   destroy?: string[];
   lab?: boolean;
 }
@@ -91,6 +92,7 @@ export function register(cli: Command): void {
     )
     .option('--lab', 'run in the lab, and create the lab first if there is none (steps may erase its disks)')
     .option('--fresh', 'run everything, instead of restoring a saved state of the lab')
+    .option('--no-save', "don't save the lab at each chapter's end, which takes time and disk space")
     .option('--dry-run', 'show what would run, without running it')
     .option('--destroy <machine...>', 'allow steps to destroy something on these machines')
     .option('--junit <file>', 'write a JUnit report')
@@ -120,6 +122,10 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
       tellLeftOut(leftOut);
       return EXIT.ok;
     }
+    if (!flags.save && runner.attached)
+      process.stderr.write(
+        '--no-save has no effect, because kfs start does the work and saves the lab itself.\n',
+      );
     const own = inLab ? (runner.plan()?.machines.map(({ name }) => name) ?? []) : [];
     const checkpoints = new ChapterCheckpoints(context.paths, flags.prove ?? false);
     const begun =
@@ -130,7 +136,9 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
     const options = {
       ...seriesOptions(flags),
       destroy: [...(asked.destroy ?? []), ...own],
-      ended: (step: string, signal?: AbortSignal) => saveChapterEnd(checkpoints, runner, step, signal),
+      ...(flags.save && {
+        ended: (step: string, signal?: AbortSignal) => saveChapterEnd(checkpoints, runner, step, signal),
+      }),
     };
     const shown = { ...flags, restored: begun.restored };
     if (begun.selection && !flags.twice && !context.json) {
@@ -172,7 +180,7 @@ function chooseMachines(
   runner: Runner,
   words: Words,
   limits: Pick<Selection, 'from' | 'to' | 'route'>,
-  flags: RunFlags,
+  flags: Pick<RunFlags, 'lab'>,
   context: Globals,
 ): Promise<boolean> {
   const { what } = sortWords({ manifest: runner.manifest(), plan: runner.plan() }, words);

@@ -8,7 +8,7 @@ const chosen = (names: string[], choice?: Choice) =>
   chooseSuites(SUITES, names, choice).map(({ name }) => name);
 
 test('nothing named means the quick suites, --full all, and a name that one alone', () => {
-  assert.deepEqual(chosen([]), ['style', 'book', 'record', 'types', 'browser', 'first-pages', 'unit']);
+  assert.deepEqual(chosen([]), ['browser', 'style', 'book', 'record', 'types', 'first-pages', 'unit']);
   assert.equal(chosen([], { full: true, with: ['lab-book'] }).length, SUITES.length);
   assert.deepEqual(chosen(['slow', 'unit'], { full: true }), ['unit', 'slow']);
   assert.deepEqual(chosen([], { scope: ['book'] }), ['lab-book']);

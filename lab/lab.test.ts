@@ -1,7 +1,7 @@
 /** The lab for real: machines are switched on, cut, saved. On a cold cache the first test builds kernel and image. */
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
-import { existsSync, globSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { createConnection } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -12,6 +12,7 @@ import { attach, LEAVE_KEY } from './attach.ts';
 import { ensureTestImage } from './image/test-image.ts';
 import type { Lab } from './lab.ts';
 import { keeperPid } from './launch.ts';
+import { numbersIn, textOf } from './machine/proc.ts';
 import { machinePaths } from './paths.ts';
 import type { LabPlan } from './spec.ts';
 import { insideLabArgv } from './ssh.ts';
@@ -25,16 +26,10 @@ const hostNetwork = (): string =>
     readFileSync('/proc/sys/net/ipv4/ip_forward', 'utf8'),
   ].join('\n');
 
-/** Command lines of living processes that mention a text. */
+/** Command lines of living processes that mention a text. A glob may find none if a process ends while it reads /proc. */
 const processes = (text: string): string[] =>
-  globSync('/proc/[0-9]*/cmdline')
-    .map(file => {
-      try {
-        return readFileSync(file, 'utf8').replaceAll('\0', ' ');
-      } catch {
-        return '';
-      }
-    })
+  numbersIn('/proc')
+    .map(pid => textOf(`/proc/${pid}/cmdline`).replaceAll('\0', ' '))
     .filter(line => line.includes(text));
 
 /** Reads more pages, far from each other in memory, than the host has mappings for a process (vm.max_map_count). */
@@ -307,6 +302,7 @@ describe('a lab', {
 
   test('when the keeper dies everything dies with it, and the next up finds nothing in its way', async () => {
     await lab.power('n1', 'on');
+    assert.notDeepEqual(processes(lab.paths.run), []);
     process.kill(Number(await keeperPid(lab.paths)), 'SIGKILL');
     const limit = Date.now() + 10_000;
     while (processes(lab.paths.run).length > 0 && Date.now() < limit)

@@ -44,15 +44,10 @@
   title: Joining
   tests: Two machines join by their power buttons, one of them with a single disk. The API outlives a power cut. Two more join while the workstation and the first machine are off.
   source: e2e/book/joining.ts
-  chapters: &several [before, one-machine, many-machines]
-- suite: workers
-  title: Taking a machine out
-  tests: Four machines join. One of them is replaced, and then removed.
-  source: e2e/book/workers.ts
-  chapters: *several
+  chapters: [before, one-machine, many-machines]
 - suite: databases
-  title: Block volumes
-  tests: PostgreSQL and SQLite keep every commit through a power cut, a pulled cable, a freeze, a stopped kubelet, and a restart of the switch.
+  title: Block volumes, and taking a machine out
+  tests: PostgreSQL and SQLite keep every commit through a power cut, a pulled cable, a freeze, a stopped kubelet, and a restart of the switch. Then they move to a fourth machine, which dies and is removed.
   source: e2e/volumes/suites.ts
   chapters: [before, one-machine, many-machines, appendices]
 - suite: applications

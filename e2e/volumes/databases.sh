@@ -58,10 +58,7 @@ away() {
   kfs lab "$1" "$machine" "$3"
 }
 
-# The machine that was locked out must be able to have the volumes again.
-there_and_back() {
-  away cable out in
-  judge
+move_to_machine() {
   # shellcheck disable=SC2086
   kubectl cordon $KFS_NODE_MACHINES > /dev/null && kubectl uncordon "$machine" > /dev/null
   begun=$(date +%s)
@@ -70,6 +67,24 @@ there_and_back() {
   # shellcheck disable=SC2086
   kubectl uncordon $KFS_NODE_MACHINES > /dev/null
   test "$(field spec.nodeName)" = "$machine"
+}
+
+# The machine that was locked out must be able to have the volumes again.
+there_and_back() {
+  away cable out in
+  judge
+  move_to_machine
+}
+
+# The last machine dies with the volumes mounted, and leaves the cluster at once.
+take_out() {
+  machine=${KFS_NODE_MACHINES##* }
+  within 900 is_recovered
+  move_to_machine
+  begun=$(date +%s)
+  kfs lab power "$machine" cut
+  kfs plan remove "$machine"
+  KFS_NODE_MACHINES=${KFS_NODE_MACHINES% *}
 }
 
 stop_kubelet() {
@@ -112,6 +127,7 @@ case $1 in
   freeze) away power freeze thaw ;;
   kubelet) stop_kubelet ;;
   switch) restart_switch ;;
+  removal) take_out ;;
   *) echo "no fault $1" >&2; exit 2 ;;
 esac
 judge

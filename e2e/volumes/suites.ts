@@ -7,7 +7,7 @@ import { oneTest, runBook } from '../book/book-run.ts';
 import { onCluster } from '../book/cluster.ts';
 import { figure } from '../book/figures.ts';
 import { whileWriting } from '../book/growing.ts';
-import { addMachines } from '../book/power-on.ts';
+import { addMachines, joinWithRunner } from '../book/power-on.ts';
 import { holds } from '../book/trial.ts';
 import { type Counts, failure, runCommand, type Suite } from '../harness/suite.ts';
 import { describe, judge } from './ginkgo.ts';
@@ -37,6 +37,8 @@ const FAULTS = {
   kubelet: 'nor when its kubelet stops, and they stay',
   switch: 'nor when the switch restarts',
 };
+
+const REMOVAL = { removal: 'the databases lose no commit when their machine is taken out' };
 
 const script = (name: string, argument: string, state: string, signal: AbortSignal) =>
   runCommand('bash', [join(import.meta.dirname, name), argument], signal, { KFS_STATE: state });
@@ -97,9 +99,9 @@ export const VOLUME_SUITES: Suite[] = [
   {
     name: 'databases',
     scope: 'full',
-    minutes: 120,
+    minutes: 140,
     about:
-      'a cluster grows to three machines, where PostgreSQL and SQLite keep every commit through five faults',
+      'a cluster grows, and PostgreSQL and SQLite keep every commit through five faults and the removal of their machine',
     run: onCluster('databases', (state, { signal, output }) => [
       () => addMachines(state, ['2'], [], signal),
       () =>
@@ -109,7 +111,12 @@ export const VOLUME_SUITES: Suite[] = [
       () => runBook(state, ['--from', GROWN, '--to', 'scale-ledger-leaves', '--prove'], signal),
       () => neverTwoMounts(state, signal),
       ...trialsOf('databases.sh', FAULTS, state, signal),
+      () => addMachines(state, ['roles=storage+node'], [], signal),
+      () => joinWithRunner(state, ['n4'], signal),
       () => assignAddresses(state, ['n1', 'n2', 'n3'], signal),
+      // Last, because `kfs lab up` refuses a plan with fewer machines while the lab runs.
+      ...trialsOf('databases.sh', REMOVAL, state, signal),
+      () => runBook(state, ['scale-members', '--force'], signal),
     ]),
   },
 ];

@@ -4,6 +4,7 @@ import { withAstroLock } from '../../runner/publish/build-site.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { agedSuite } from '../aged/suite.ts';
 import { bareSuite, workstationsSuite } from '../bare/suites.ts';
+import { sumOf } from '../book/book-run.ts';
 import { exercisesSuite } from '../book/exercises.ts';
 import { firstPagesSuite } from '../book/first-pages.ts';
 import { joiningSuite } from '../book/joining.ts';
@@ -46,8 +47,8 @@ const TYPE_CHECKS: [string, string[]][] = [
   [TSC, ['-p', 'runner']],
   [TSC, ['-p', 'components/browser']],
   [TSC, ['-p', 'e2e']],
-  [tool('astro'), ['check', '--minimumFailingSeverity', 'error']],
 ];
+const SITE_CHECK: [string, string[]] = [tool('astro'), ['check', '--minimumFailingSeverity', 'error']];
 
 export const SUITES: Suite[] = [
   // It mostly waits, so it runs beside all the others.
@@ -70,7 +71,11 @@ export const SUITES: Suite[] = [
     name: 'types',
     scope: 'quick',
     about: 'TypeScript: the runner without DOM, the page without Node, the site',
-    run: context => withAstroLock(() => countCommands(TYPE_CHECKS, context), context.signal),
+    run: async context =>
+      sumOf(
+        await countCommands(TYPE_CHECKS, context),
+        await withAstroLock(() => countCommands([SITE_CHECK], context), context.signal),
+      ),
   },
   firstPagesSuite,
   unitSuite(

@@ -126,7 +126,7 @@ async function wholeBook(state: string, record: string, context: SuiteContext): 
     const from = begun === undefined ? [] : ['--from', begun];
     const again = sumOf(
       proven,
-      await runBook(state, [...from, '--twice'], signal),
+      await runBook(state, [...from, '--twice', ...(full ? ['--no-save'] : [])], signal),
       oneTest(await holds('pods mount a NAS', signal, () => podsMountNas(state, signal))),
       oneTest(
         await holds('no packet for the cluster has left it', signal, () => strayPackets(state, signal)),

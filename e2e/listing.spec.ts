@@ -30,6 +30,7 @@ test('notes stand between the lines, but in nothing that is copied or selected',
     return getSelection()?.toString();
   });
   expect(selected?.trimEnd()).toBe(text);
+  await expect(listing.locator('.feedback')).toHaveCount(0);
   await expectAccessible(page);
 });
 

@@ -69,6 +69,8 @@ export const outputOf = (page: Page, step: string) =>
   page.locator(`kfs-step[data-step="${step}"] .xterm-rows`);
 
 export async function expectAccessible(page: Page): Promise<void> {
+  // Text that fades has too little contrast for a moment.
+  await page.addStyleTag({ content: '* { transition: none !important; }' });
   // Our pages have no frames, for which axe would open a second tab. Describing the elements that pass takes long.
   const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] });
   const { violations } = await axe.analyze();

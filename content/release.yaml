@@ -1,6 +1,7 @@
 # The suites that an edition must pass. `kfs test --release` runs them, and the page Times and sizes shows them.
 # A pass holds until one of these changes: a step in `chapters`, the suite's `source` with its imports, or the program.
 # Files under `uses` count only for the suites that name them, unless the rest of the program imports them.
+# The same goes for `pins`, which are folders in software/optional.SHA256SUMS.
 - suite: bare
   title: A bare Debian
   tests: An ordinary user follows the README in a minimal Debian 13, and runs a step.
@@ -17,6 +18,7 @@
   source: e2e/book/lab-book.ts
   chapters: &all [before, one-machine, many-machines, living-with-it, appendices]
   uses: [&cis '{content/cis.yaml,runner/cis/**,runner/cli/commands/cis.ts}']
+  pins: [kubernetes-e2e, images/e2e]
 - suite: by-hand
   title: Pasting the steps
   tests: The steps for one machine work without the runner.
@@ -73,6 +75,7 @@
   source: e2e/living/rolling.ts
   chapters: *all
   uses: [&upgrade 'runner/{cluster,cli/commands}/upgrade{.ts,/**}']
+  pins: [containerd, etcd, images/etcd, kubernetes]
 - suite: third-edition
   title: The third edition
   tests: One machine comes along with its data.

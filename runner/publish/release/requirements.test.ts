@@ -12,7 +12,7 @@ const page = (id: string, { prose = '', attributes = '', text = 'true' } = {}) =
 
 const FILES = {
   'content/release.yaml': `
-- { suite: a, title: A, tests: A, source: e2e/a/suite.ts, chapters: [part/one] }
+- { suite: a, title: A, tests: A, source: e2e/a/suite.ts, chapters: [part/one], pins: [x] }
 - { suite: b, title: B, tests: B, source: e2e/b/suite.ts, chapters: [part], uses: ['runner/b/**'] }`,
   'content/docs/part/one.mdx': page('one'),
   'content/docs/part/one-more.mdx': page('two'),
@@ -24,6 +24,7 @@ const FILES = {
   'runner/run.ts': "import './b/shared.ts';",
   'runner/b/shared.ts': '',
   'runner/b/x.ts': '',
+  'software/optional.SHA256SUMS': '1  x/file\n1  x-y/file\n',
 };
 
 const CHANGES: [string, Record<string, string>, string[]][] = [
@@ -40,6 +41,8 @@ const CHANGES: [string, Record<string, string>, string[]][] = [
   ['the program', { 'software/image/script': '' }, ['a', 'b']],
   ['a part that one suite uses', { 'runner/b/x.ts': ';' }, ['b']],
   ['a file of that part which the rest imports', { 'runner/b/shared.ts': ';' }, ['a', 'b']],
+  ['a pin that one suite names', { 'software/optional.SHA256SUMS': '2  x/file\n1  x-y/file\n' }, ['a']],
+  ['another pin', { 'software/optional.SHA256SUMS': '1  x/file\n2  x-y/file\n' }, ['a', 'b']],
   ["a suite's import", { 'e2e/a/trial.ts': ';' }, ['a']],
   ["a suite's script", { 'e2e/b/trial.sh': '' }, ['b']],
 ];

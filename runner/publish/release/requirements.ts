@@ -17,6 +17,7 @@ const writtenSchema = z.strictObject({
   source: z.string(),
   chapters: z.array(z.string()),
   uses: z.array(z.string()).default([]),
+  pins: z.array(z.string()).default([]),
 });
 
 export interface Requirement extends z.infer<typeof writtenSchema> {
@@ -26,6 +27,7 @@ export interface Requirement extends z.infer<typeof writtenSchema> {
 }
 
 const PROGRAM = ['kfs', '{base,runner,lab,software}/**'];
+const OPTIONAL_PINS = 'software/optional.SHA256SUMS';
 const NOT_RUN =
   /\.md$|\.(test|bench)\.ts$|_test\.go$|\/(testing|__pycache__)\/|^runner\/publish\/(pdf|release)\//;
 /** Each loads only the command, suite, or benchmark that is asked for. */
@@ -43,7 +45,13 @@ export function requirementsOf(checkout: string, manifest: Manifest): Requiremen
   const digestsOf = (files: string[]) =>
     files.toSorted().map(file => [file, hash('sha256', readFileSync(join(checkout, file)))]);
   const special = new Set(filesOf(written.flatMap(({ uses }) => uses)));
-  const program = filesOf(PROGRAM);
+  const program = filesOf(PROGRAM).filter(file => file !== OPTIONAL_PINS);
+  const pins = filesOf([OPTIONAL_PINS]).flatMap(file =>
+    readFileSync(join(checkout, file), 'utf8').split('\n'),
+  );
+  const pinsUnder = (folders: string[]) =>
+    pins.filter(line => folders.some(folder => line.includes(` ${folder}/`)));
+  const specialPins = pinsUnder(written.flatMap(one => one.pins));
   const withImports = (files: string[]) => {
     const modules = files.filter(file => file.endsWith('.ts') && program.includes(file));
     const imported = modulesBehind(modules, checkout, DISPATCHERS).filter(file => special.has(file));
@@ -51,6 +59,7 @@ export function requirementsOf(checkout: string, manifest: Manifest): Requiremen
   };
   const common = [
     digestsOf(withImports(program.filter(file => !special.has(file)))),
+    pins.filter(line => !specialPins.includes(line)),
     dependenciesOf(checkout),
   ];
   const passes = readPasses(checkout);
@@ -60,7 +69,8 @@ export function requirementsOf(checkout: string, manifest: Manifest): Requiremen
       ...modulesBehind(filesOf([one.source]), checkout),
       ...withImports(filesOf([scripts, ...one.uses])),
     ];
-    const digest = hash('sha256', JSON.stringify([common, digestsOf(own), stepsIn(manifest, one.chapters)]));
+    const content = [common, digestsOf(own), pinsUnder(one.pins), stepsIn(manifest, one.chapters)];
+    const digest = hash('sha256', JSON.stringify(content));
     const lastPass = passes[one.suite];
     return { ...one, digest, lastPass, isMet: lastPass?.digest === digest };
   });

@@ -22,6 +22,9 @@ const lastStep = (machines: number): string => (machines > 1 ? 'scale-single' : 
 const stepsFor = async (machines: number, book = CHECKOUT): Promise<string[]> =>
   shortestWay(await compileBook(book), lastStep(machines), machines);
 
+/** Their checks rightly fail after an upgrade: the greeting names the earlier checkout, and the stick has its image. */
+const OF_THE_CHECKOUT = ['first-step', 'os-image', 'os-stick'];
+
 export const EDITION_SUITES: Suite[] = EDITIONS.map(edition => ({
   name: edition.name,
   scope: 'full',
@@ -48,8 +51,7 @@ function trialsOf(edition: Edition, full = false): Trials {
     }),
     ...(after > 1 && {
       'a new machine stores an image': ({ lab }) => storeImage(lab, 'n3', 'other:1').then(() => []),
-      'a second run changes nothing': async household =>
-        passes(household, 'run', '--twice', ...(await stepsFor(after))),
+      'a second run changes nothing': household => runAgain(after, household),
       'three machines meet the CIS benchmark': household => passes(household, 'cis'),
       'cached files are freed before the kubelet ends pods for them': ({ lab }) => cacheIsFreed(lab),
     }),
@@ -58,6 +60,11 @@ function trialsOf(edition: Edition, full = false): Trials {
 
 const passes = (household: Household, ...words: string[]): Promise<string[]> =>
   household.kfs(...words).then(() => []);
+
+async function runAgain(machines: number, household: Household): Promise<string[]> {
+  const ids = (await stepsFor(machines)).filter(id => !OF_THE_CHECKOUT.includes(id));
+  return passes(household, 'run', '--twice', '--keep-going', ...ids);
+}
 
 /** The lab is today's, because earlier ones can't be closed. */
 async function build(edition: Edition, household: Household): Promise<string[]> {

@@ -78,6 +78,16 @@ test('a screen reader is told what became of a step, politely', async ({ page, r
   ).toBeAttached();
 });
 
+test('code and output appear letter by letter, without ligatures', async ({ page, runner }) => {
+  await page.goto(runner.at(FILES));
+  await runButton(page, 'greet').click();
+  await expect(outputOf(page, 'greet')).toContainText('hello');
+  const ligatures = await page
+    .locator('pre, code, samp, .xterm-rows')
+    .evaluateAll(elements => elements.map(element => getComputedStyle(element).fontVariantLigatures));
+  expect(new Set(ligatures)).toEqual(new Set(['none']));
+});
+
 test('less than 50 KB of script comes before a terminal is opened', async ({ page, runner }) => {
   const scripts = new Map<string, number>();
   const gzip = async (body: Buffer) => (await import('node:zlib')).gzipSync(body, { level: 9 }).length;

@@ -72,6 +72,8 @@ included:
 equivalent:
   # ceph-osd, which can also take a partition of the system disk
   9dca0357144a3a69609be46e3bc72fa3503795075435e7ffd83dd7fc8bb8986d: ced18facd5d03fb59ce36fd9009deafcc4b9284f0a6f2efdf921d407839de098
+  # ceph-lvm-locks, which enables the monitor that earlier images enabled themselves
+  812bf12c0f6277e34b956a2dc4e0576e3682ddce29666f414175beea55a3d61e: 4a913d1200c3114a070af9c8d21dcb7ef077b238475557b9febb1c939f8df539
 parts:
   - slug: before
     title: Before you start

@@ -1,5 +1,7 @@
 /** The book's own files and filters that keep a cluster safe, run with the real programs but without a machine. */
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { compileBook, stepById } from '../../runner/book/compile.ts';
@@ -72,6 +74,13 @@ issue() {
 }
 issue etcd/ca.crt 3650; issue kubernetes/apiserver.crt 62; issue etcd/peer.crt 59`);
   assert.deepEqual(seen, ['ok', 'ok', 'BAD']);
+});
+
+test("no boot starts LVM's monitor before the book has made it wait for /run/lock", () => {
+  const preset = join(CHECKOUT, 'software/os-image/files/usr/lib/systemd/system-preset/85-kfs.preset');
+  assert.doesNotMatch(readFileSync(preset, 'utf8'), /^enable lvm/m);
+  const first = book.steps.find(({ text }) => text.includes('lvm2-monitor'))!;
+  assert.match(first.text, /RequiresMountsFor=\/run\/lock.*systemctl enable --now lvm2-monitor/s);
 });
 
 for (const id of ['scale-gone', 'ceph-osd-former'])

@@ -25,6 +25,7 @@ const MESSAGES: [string, RegExp][] = [
   ['etcdserver: mvcc: database space\n  exceeded', /compact|defrag/i],
   ['BAD smart disks that report good health: 1; failing: /dev/sdb', /smartctl/],
   ['etcd already has a cluster on kitchen, so hall must not found a second one', /./],
+  ['line 3: test "$(systemctl is-system-running --wait)" = running', /systemctl status --failed/],
 ];
 
 for (const [message, cure] of MESSAGES)

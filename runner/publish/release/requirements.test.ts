@@ -7,6 +7,8 @@ import { compileBook } from '../../book/compile.ts';
 import { notePass } from './passes.ts';
 import { requirementsOf } from './requirements.ts';
 
+const pins = (x: string, xy: string) => `${x.repeat(64)}  x/file\n${xy.repeat(64)}  x-y/file\n`;
+
 const page = (id: string, { prose = '', attributes = '', text = 'true' } = {}) =>
   `---\ntitle: T\n---\n${prose}\n\n\`\`\`sh gate="${id}" on="workstation" ${attributes}\n${text}\n\`\`\`\n`;
 
@@ -24,7 +26,7 @@ const FILES = {
   'runner/run.ts': "import './b/shared.ts';",
   'runner/b/shared.ts': '',
   'runner/b/x.ts': '',
-  'software/optional.SHA256SUMS': '1  x/file\n1  x-y/file\n',
+  'software/optional.SHA256SUMS': pins('1', '1'),
 };
 
 const CHANGES: [string, Record<string, string>, string[]][] = [
@@ -41,8 +43,8 @@ const CHANGES: [string, Record<string, string>, string[]][] = [
   ['the program', { 'software/image/script': '' }, ['a', 'b']],
   ['a part that one suite uses', { 'runner/b/x.ts': ';' }, ['b']],
   ['a file of that part which the rest imports', { 'runner/b/shared.ts': ';' }, ['a', 'b']],
-  ['a pin that one suite names', { 'software/optional.SHA256SUMS': '2  x/file\n1  x-y/file\n' }, ['a']],
-  ['another pin', { 'software/optional.SHA256SUMS': '1  x/file\n2  x-y/file\n' }, ['a', 'b']],
+  ['a pin that one suite names', { 'software/optional.SHA256SUMS': pins('2', '1') }, ['a']],
+  ['another pin', { 'software/optional.SHA256SUMS': pins('1', '2') }, ['a', 'b']],
   ["a suite's import", { 'e2e/a/trial.ts': ';' }, ['a']],
   ["a suite's script", { 'e2e/b/trial.sh': '' }, ['b']],
 ];

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { readJson } from '../../../base/json-file.ts';
+import { parseSums } from '../../../software/sums.ts';
 import type { Manifest } from '../../book/manifest.ts';
 import { modulesBehind } from '../../lab/checkpoints/program.ts';
 import { type Pass, readPasses } from './passes.ts';
@@ -47,10 +48,10 @@ export function requirementsOf(checkout: string, manifest: Manifest): Requiremen
   const special = new Set(filesOf(written.flatMap(({ uses }) => uses)));
   const program = filesOf(PROGRAM).filter(file => file !== OPTIONAL_PINS);
   const pins = filesOf([OPTIONAL_PINS]).flatMap(file =>
-    readFileSync(join(checkout, file), 'utf8').split('\n'),
+    Object.entries(parseSums(readFileSync(join(checkout, file), 'utf8'))),
   );
   const pinsUnder = (folders: string[]) =>
-    pins.filter(line => folders.some(folder => line.includes(` ${folder}/`)));
+    pins.filter(([path]) => folders.some(folder => path.startsWith(`${folder}/`)));
   const specialPins = pinsUnder(written.flatMap(one => one.pins));
   const withImports = (files: string[]) => {
     const modules = files.filter(file => file.endsWith('.ts') && program.includes(file));
@@ -59,7 +60,7 @@ export function requirementsOf(checkout: string, manifest: Manifest): Requiremen
   };
   const common = [
     digestsOf(withImports(program.filter(file => !special.has(file)))),
-    pins.filter(line => !specialPins.includes(line)),
+    pins.filter(pin => !specialPins.includes(pin)),
     dependenciesOf(checkout),
   ];
   const passes = readPasses(checkout);

@@ -22,7 +22,7 @@ const lastStep = (machines: number): string => (machines > 1 ? 'scale-single' : 
 const stepsFor = async (machines: number, book = CHECKOUT): Promise<string[]> =>
   shortestWay(await compileBook(book), lastStep(machines), machines);
 
-/** Their checks rightly fail after an upgrade: the greeting names the earlier checkout, and the stick has its image. */
+/** An upgrade builds no new image or stick, and the greeting still names the earlier checkout. */
 const OF_THE_CHECKOUT = ['first-step', 'os-image', 'os-stick'];
 
 export const EDITION_SUITES: Suite[] = EDITIONS.map(edition => ({

@@ -15,11 +15,6 @@ import { holds, until } from './trial.ts';
 
 type Context = Pick<SuiteContext, 'signal' | 'output' | 'filter'>;
 
-const POD_PROBES = [
-  ['deployment/visitor', '--', 'wget', '-q', '-O', '-', '-T', '5', 'http://web'],
-  ['deployment/notebook', '--', 'ls', '/data'],
-];
-
 export const exercisesSuite: Suite = {
   name: 'exercises',
   scope: 'full',
@@ -52,16 +47,7 @@ async function trial(state: string, { name, fault, solution }: Exercise, { signa
     execa(join(CHECKOUT, 'kfs'), ['--state', state, ...args], { cancelSignal: signal });
   const run = (step: string) => kfs('run', step, '--record', join(output, `${step}.json`));
   const root = (script: string) => asRoot(statePaths(state).sshConfig, 'n1', script);
-  const isWell = async () => {
-    await until(() => root('kfs-status'), signal);
-    // After a power cut, the machine is well before its pods are, and an exercise with pods would be refused.
-    const kubectl = join(statePaths(state).bin, 'kubectl');
-    for (const probe of POD_PROBES)
-      await until(
-        () => execa(kubectl, ['exec', '--namespace=book', ...probe], { cancelSignal: signal }),
-        signal,
-      );
-  };
+  const isWell = () => until(() => root('kfs-status'), signal);
   await isWell();
   await run(fault);
   // An orderly shutdown would wait for the volumes that some faults have taken away.

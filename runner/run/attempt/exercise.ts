@@ -2,7 +2,7 @@
 import { ofLab } from '../../plan/plan.ts';
 import type { ActiveRun, Verdict } from '../active-run.ts';
 import type { Core } from '../core.ts';
-import { look } from './look.ts';
+import { settle } from './look.ts';
 
 const refused = (reason: string): Verdict => ({ outcome: 'refused', reason });
 
@@ -30,7 +30,8 @@ export async function exerciseRefusal(core: Core, active: ActiveRun): Promise<Ve
     const solve = `kfs exercise solve ${open.exercise?.name}`;
     return refused(`“${open.heading.text}” is still open: repair and check it, or give up with \`${solve}\``);
   }
-  const well = await look(active, core.step(own.solution).check!.text);
+  // After a reboot, a machine answers long before its pods do.
+  const well = await settle(core, active, core.step(own.solution).check!.text, { patient: false });
   if (!well) return refused('you stopped the step');
   return well.holds ? undefined : refused(`this part isn't well now (${well.reason}): see \`kfs health\``);
 }

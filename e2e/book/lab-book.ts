@@ -28,7 +28,7 @@ const BUILDS = 'one-machine/prerequisites';
 const DISTURBED = ['proof-numbers-after-reboot', 'proof-numbers-after-cut'];
 
 /** An alternative that a run of the whole does not choose: its program takes nine minutes to build. */
-const CONFORMANCE = 'proof-conformance';
+const CONFORMANCE = ['proof-conformance', 'proof-conformance-end'];
 
 export const labBookSuite: Suite = {
   name: 'lab-book',
@@ -134,7 +134,7 @@ async function wholeBook(state: string, record: string, context: SuiteContext): 
     );
     if (!watch) return again;
     const controls = await countControls(state);
-    const conformance = await runBook(state, [CONFORMANCE], signal);
+    const conformance = await runBook(state, [...CONFORMANCE, '--force'], signal);
     process.stdout.write('\nsecrets, after all that\n');
     return sumOf(again, conformance, controls, await searchSecrets(paths, watch, [record]));
   } finally {

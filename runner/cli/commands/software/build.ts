@@ -78,7 +78,8 @@ async function build(
     signal,
   });
   if (flags.mirror) await assertPinnedImages(await fill(context.paths.mirror, built, report, signal));
-  report({ phase: 'software', done: 1, total: 1, text: `${built.length} components are built` });
+  const text = built.length === 1 ? '1 component is built' : `${built.length} components are built`;
+  report({ phase: 'software', done: 1, total: 1, text });
   printResult(context, { built: built.map(({ component }) => component.name) });
 }
 

@@ -10,6 +10,7 @@ import { onCluster } from './cluster.ts';
 import { addMachines, joinWithRunner } from './power-on.ts';
 import { replace } from './replace.ts';
 import { survives } from './survival.ts';
+import { becomesWell } from './well.ts';
 
 /** What the cluster needs before it can install machines by itself, without the drills. */
 const GROWN = 'scale-where';
@@ -28,10 +29,11 @@ export const joiningSuite: Suite = {
     () => runBook(state, [AWAY], signal),
     () => addMachines(state, ['2'], [], signal),
     () => joinWhileAway(state, ['n4', 'n5'], 'n1', signal),
+    () => becomesWell(state, signal),
     () => runBook(state, ['--to', GROWN], signal),
     () => runBook(state, ['--twice', '--to', GROWN], signal),
     () => runBook(state, [AWAY, '--twice'], signal),
-    ...(full ? [() => replace(state, 'n1', signal)] : []),
+    ...(full ? [() => replace(state, 'n1', signal), () => becomesWell(state, signal)] : []),
     () => succeeds(state, ['check'], signal),
   ]),
 };

@@ -15,11 +15,13 @@ import { becomesWell } from './well.ts';
 /** What the cluster needs before it can install machines by itself, without the drills. */
 const GROWN = 'scale-where';
 const AWAY = 'away-services';
+/** A join also runs steps of this chapter that come after `GROWN`, which the second run doesn't check. */
+const SCALE_OUT = 'many-machines/scale-out';
 
 export const joiningSuite: Suite = {
   name: 'joining',
   scope: 'full',
-  minutes: 115,
+  minutes: 130,
   about:
     'blank machines join by themselves, two with the runner, and two while the workstation and the first machine are off',
   run: onCluster('joining', (state, { signal, full }) => [
@@ -34,6 +36,6 @@ export const joiningSuite: Suite = {
     () => runBook(state, ['--twice', '--to', GROWN], signal),
     () => runBook(state, [AWAY, '--twice'], signal),
     ...(full ? [() => replace(state, 'n1', signal), () => becomesWell(state, signal)] : []),
-    () => succeeds(state, ['check'], signal),
+    () => succeeds(state, full ? ['check'] : ['check', SCALE_OUT], signal),
   ]),
 };

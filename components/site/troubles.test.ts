@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { compileBook } from '../../runner/book/compile.ts';
 import { matchTroubles, plainText } from '../../runner/book/match-troubles.ts';
 import { recordSchema } from '../../runner/publish/record-file.ts';
+import { troublesOfRun } from '../../runner/run/troubles.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { troublesIn } from './troubles.ts';
 
@@ -30,6 +31,24 @@ const MESSAGES: [string, RegExp][] = [
 
 for (const [message, cure] of MESSAGES)
   test(`the first row for “${message}” has its cure`, () => assert.match(curesFor(message)[0] ?? '', cure));
+
+const MISMATCH = 'FAILED\nsha256sum: WARNING: 1 computed checksum did NOT match';
+const SICK = 'root-b is sick, so root stays';
+
+/** The telling word of these is too short to match alone. */
+const FAILED_STEPS: [string, string, RegExp][] = [
+  ['software-build', `etcd/3.7.4/amd64/etcd: ${MISMATCH}`, /kfs mirror verify/],
+  ['etcd-programs', `etcd/3.7.4/amd64/etcd: ${MISMATCH}`, /The programs again/],
+  ['base-registry-fill', `./0a/0a1b/data: ${MISMATCH}`, /stop registry/],
+  ['etcd-join', 'line 11: test -n "$member"', /Switch on the machines/],
+  ['upgrade-well', "BAD  units  failed: sick.service\nline 1: sed '/^ok/d' (in a pipe: 1 0)", /kfs health/],
+  ['upgrade-os-try', `BAD  units  failed: kubelet.service\n${SICK}`, /mount the spare root/],
+  ['upgrade-os-try', `HEALTH_WARN Slow OSD heartbeats on back\n${SICK}`, /Wait for HEALTH_OK/],
+];
+
+for (const [step, output, cure] of FAILED_STEPS)
+  test(`the first advice after a failed ${step} has “${cure.source}”`, () =>
+    assert.match(plainText(troublesOfRun(manifest, step, [output])[0]?.todo ?? []), cure));
 
 test('ordinary words and short quotations find no row', () => {
   for (const words of ['add a machine', 'what is a pod', 'false', 'kubectl exec', 'port 503', 'Pending'])

@@ -47,7 +47,7 @@ export const BASE_SERVICES: Mistake[] = [
 echo damaged >>"$file"`,
     },
     try: ['check', 'base-registry-fill'],
-    row: 'FAILED',
+    row: '/data: FAILED … did NOT match',
     cure: 'row',
     holds: ['check', 'base-registry-fill', 'base-registry-start'],
   },

@@ -64,7 +64,7 @@ export const PLAN: Mistake[] = [
 mv "$file" etcdutl.kept; { cat etcdutl.kept; echo; } >"$file"`,
     },
     try: ['check', 'software-build'],
-    row: 'FAILED',
+    row: 'did NOT match',
     cure: { workstation: 'mv etcdutl.kept mirror/etcd/*/amd64/etcdutl' },
   },
 ];

@@ -1,7 +1,7 @@
 # The suites that an edition must pass. `kfs test --release` runs them, and the page Times and sizes shows them.
 # A pass holds until one of these changes: a step in `chapters`, the suite's `source` with its imports, or the program.
 # Files under `uses` count only for the suites that name them, unless the rest of the program imports them.
-# The same goes for `pins`, which are folders in software/optional.SHA256SUMS.
+# The same goes for `pins`, which are folders in software/optional.SHA256SUMS, and for the steps on `pages`.
 - suite: bare
   title: A bare Debian
   tests: An ordinary user follows the README in a minimal Debian 13, and runs a step.
@@ -42,6 +42,7 @@
   tests: Each fails in six ways, from a power cut to a wrong clock. Nothing is lost when the switch restarts, a port is blocked, the router dies, or all lose power.
   source: e2e/book/three.ts
   chapters: *all
+  pages: [many-machines/scale-out-drills, many-machines/scale-out-household]
 - suite: joining
   title: Joining
   tests: Two machines join by their power buttons, one of them with a single disk. The API outlives a power cut. Two more join while the workstation and the first machine are off.

@@ -12,10 +12,10 @@ import { SUITES } from './suites.ts';
 test('release.yaml names suites with their sources, and files and chapters that exist', async () => {
   const requirements = await readRequirements();
   assert.ok(requirements.length > 0);
-  for (const { suite, source, uses, chapters } of requirements) {
+  for (const { suite, source, uses, chapters, pages } of requirements) {
     const exported = Object.values(await import(join(CHECKOUT, source))).flat();
     assert.ok(exported.includes(SUITES.find(({ name }) => name === suite)), suite);
-    for (const pattern of [...uses, ...chapters.map(name => `content/docs/${name}{,.mdx}`)])
+    for (const pattern of [...uses, ...[...chapters, ...pages].map(name => `content/docs/${name}{,.mdx}`)])
       assert.notDeepEqual(globSync(pattern, { cwd: CHECKOUT }), [], pattern);
   }
 });

@@ -14,10 +14,11 @@ const page = (id: string, { prose = '', attributes = '', text = 'true' } = {}) =
 
 const FILES = {
   'content/release.yaml': `
-- { suite: a, title: A, tests: A, source: e2e/a/suite.ts, chapters: [part/one], pins: [x] }
+- { suite: a, title: A, tests: A, source: e2e/a/suite.ts, chapters: [part/one, part/own], pins: [x], pages: [part/own] }
 - { suite: b, title: B, tests: B, source: e2e/b/suite.ts, chapters: [part], uses: ['runner/b/**'] }`,
   'content/docs/part/one.mdx': page('one'),
   'content/docs/part/one-more.mdx': page('two'),
+  'content/docs/part/own.mdx': page('own'),
   'package.json': '{ "version": "1", "dependencies": { "x": "1" } }',
   'e2e/a/suite.ts': "import './trial.ts';",
   'e2e/a/trial.ts': '',
@@ -40,6 +41,7 @@ const CHANGES: [string, Record<string, string>, string[]][] = [
   ['a library', { 'package.json': '{ "version": "1", "dependencies": { "x": "2" } }' }, ['a', 'b']],
   ["a step's limit", { 'content/docs/part/one.mdx': page('one', { attributes: 'settle="1m"' }) }, ['a', 'b']],
   ['a later step', { 'content/docs/part/one-more.mdx': page('two', { text: 'false' }) }, ['b']],
+  ['a page that one suite names', { 'content/docs/part/own.mdx': page('own', { text: 'false' }) }, ['a']],
   ['the program', { 'software/image/script': '' }, ['a', 'b']],
   ['a part that one suite uses', { 'runner/b/x.ts': ';' }, ['b']],
   ['a file of that part which the rest imports', { 'runner/b/shared.ts': ';' }, ['a', 'b']],

@@ -19,6 +19,7 @@ const writtenSchema = z.strictObject({
   chapters: z.array(z.string()),
   uses: z.array(z.string()).default([]),
   pins: z.array(z.string()).default([]),
+  pages: z.array(z.string()).default([]),
 });
 
 export interface Requirement extends z.infer<typeof writtenSchema> {
@@ -70,7 +71,10 @@ export function requirementsOf(checkout: string, manifest: Manifest): Requiremen
       ...modulesBehind(filesOf([one.source]), checkout),
       ...withImports(filesOf([scripts, ...one.uses])),
     ];
-    const content = [common, digestsOf(own), pinsUnder(one.pins), stepsIn(manifest, one.chapters)];
+    const pagesOfOthers = written.flatMap(({ pages }) => pages).filter(page => !one.pages.includes(page));
+    const steps = manifest.steps.filter(({ page }) => !pagesOfOthers.includes(page));
+    const book = stepsIn({ ...manifest, steps }, one.chapters);
+    const content = [common, digestsOf(own), pinsUnder(one.pins), book];
     const digest = hash('sha256', JSON.stringify(content));
     const lastPass = passes[one.suite];
     return { ...one, digest, lastPass, isMet: lastPass?.digest === digest };

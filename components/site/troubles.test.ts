@@ -23,6 +23,7 @@ const MESSAGES: [string, RegExp][] = [
   ['BAD pods in a crash loop: book/web-cd4557cb-9m5kw', /kubectl logs --previous/],
   ['BAD pods not ready for 15 minutes: home/photos-0', /under Events/],
   ['BAD  snapshots    no snapshot of the last seven hours', /start etcd-snapshot/],
+  ['the clock is not known to be right', /chronyc burst/],
   ['x509: certificate has expired or is not yet valid', /kfs renew/],
   ['etcdserver: mvcc: database space\n  exceeded', /compact|defrag/i],
   ['BAD smart disks that report good health: 1; failing: /dev/sdb', /smartctl/],

@@ -1,5 +1,8 @@
 /** Slow: a cluster of three, with the drills in which each machine fails. In the end, nothing is left to do. */
 import { join } from 'node:path';
+import { compileBook } from '../../runner/book/compile.ts';
+import type { Manifest } from '../../runner/book/manifest.ts';
+import { CHECKOUT } from '../../runner/state.ts';
 import { type Counts, NOTHING, type Suite } from '../harness/suite.ts';
 import { inLab } from './book-lab.ts';
 import { oneTest, runBook, succeeds, untilFailure } from './book-run.ts';
@@ -7,41 +10,56 @@ import { inFreshLab } from './fresh-lab.ts';
 import { longApiPauses, measuredIn } from './measured.ts';
 import { countStrayPackets, strayPackets } from './outside.ts';
 import { addMachines } from './power-on.ts';
+import { shortestWay } from './shortest-way.ts';
 import { holds } from './trial.ts';
 
 const SECOND_AND_THIRD = ['n2', 'n3'];
+const DESTROY = ['--destroy', 'n1', ...SECOND_AND_THIRD];
+const SCALE_OUT = 'many-machines/scale-out';
+
+/** Arguments of `kfs run`: for the runs that do the work, and for the one that must find nothing to do. */
+interface Runs {
+  first: string[][];
+  again: string[];
+}
+
+const WHOLE_BOOK: Runs = {
+  first: [
+    ['--to', 'plan'],
+    ['--from', 'plan-show', '--prove', ...DESTROY],
+  ],
+  again: [],
+};
+
+/** The suite `one-machine` has the lessons of the chapters before *Scale out*. */
+function withoutLessons(manifest: Manifest): Runs {
+  const ids = shortestWay(manifest, 'scale-nodes', SECOND_AND_THIRD.length + 1);
+  return {
+    first: [
+      [...ids, ...DESTROY],
+      ['--from', SCALE_OUT, '--prove', ...DESTROY],
+    ],
+    again: [...ids, SCALE_OUT],
+  };
+}
 
 export const threeSuite: Suite = {
   name: 'three',
   scope: 'full',
-  minutes: 160,
-  about: 'the whole book from empty disks, with three machines in the plan from the first page on',
+  minutes: 145,
+  about: 'three machines from empty disks, with their drills; with --full, all lessons before them too',
   run: inLab(context =>
-    inFreshLab('three', context, state => {
-      const { signal, output } = context;
+    inFreshLab('three', context, async state => {
+      const { signal, output, full } = context;
+      const { first, again } = full ? WHOLE_BOOK : withoutLessons(await compileBook(CHECKOUT));
       const record = join(output, 'record.json');
       return untilFailure([
         // The drill with the router must outlast a lease.
         () => addMachines(state, [String(SECOND_AND_THIRD.length)], ['--lease', '2'], signal),
         () => countStrayPackets(state, signal).then(() => NOTHING),
-        () => runBook(state, ['--to', 'plan'], signal),
-        () =>
-          runBook(
-            state,
-            [
-              '--from',
-              'plan-show',
-              '--fresh',
-              '--no-save',
-              '--prove',
-              '--destroy',
-              'n1',
-              ...SECOND_AND_THIRD,
-            ],
-            signal,
-          ),
+        ...first.map(args => () => runBook(state, [...args, '--fresh', '--no-save'], signal)),
         () => writeRecord(state, record, signal),
-        () => runBook(state, ['--twice', '--no-save'], signal),
+        () => runBook(state, [...again, '--twice', '--no-save'], signal),
         () => apiWasThere(record, signal),
         ...staysSafe(state, signal),
       ]);

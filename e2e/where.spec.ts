@@ -87,12 +87,22 @@ test('one click opens a terminal that has kfs, the book’s programs, and its va
 }) => {
   mkdirSync(join(runner.state, 'bin'), { recursive: true });
   writeFileSync(join(runner.state, 'bin', 'kubectl'), '', { mode: 0o755 });
+  // As on a busy computer, the reader types before the runner has attached the terminal.
+  const typed = Promise.withResolvers<void>();
+  await page.routeWebSocket(/./, socket => {
+    const server = socket.connectToServer();
+    socket.onMessage(async message => {
+      if (message.includes('attach.shell')) await typed.promise;
+      server.send(message);
+    });
+  });
   await page.goto(runner.at(FILES));
   await expect(runButton(page, 'greet')).toBeEnabled();
   await page.getByRole('button', { name: 'Terminal' }).first().click();
   const dock = page.getByRole('region', { name: 'Terminals' });
   await expect(dock.locator('.xterm textarea')).toBeFocused();
   await page.keyboard.type('command -v kubectl; cat "$KFS_HOME/first/greeting"; kfs --version\n');
+  typed.resolve();
   for (const text of [join(runner.state, 'bin', 'kubectl'), 'hello from', /kfs \d+\.\d+/])
     await expect(dock.locator('.xterm-rows')).toContainText(text);
 });

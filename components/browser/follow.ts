@@ -42,6 +42,8 @@ export class Follow {
   #acked = 0;
   /** Where the pieces begin that the terminal has not read to their end; it is reading the first. */
   #reading: number[] = [];
+  /** Keys that wait for the runner's answer to `join`. They don't outlive a lost connection. */
+  #typeahead: Uint8Array[] | undefined;
   #over = false;
   #size: Size | undefined;
 
@@ -56,6 +58,8 @@ export class Follow {
   async join(): Promise<void> {
     if (this.#over) return;
     this.#stream = undefined;
+    const typeahead: Uint8Array[] = [];
+    this.#typeahead = typeahead;
     try {
       const { stream, offset } = await this.#ask();
       if (this.#over) return this.#link.tell({ type: 'detach', stream });
@@ -64,9 +68,12 @@ export class Follow {
       this.#acked = offset;
       this.#link.bind(stream, this);
       if (this.#size) this.resize(this.#size);
+      for (const bytes of typeahead) this.send(bytes);
     } catch (error) {
       if ((error as { reason?: string }).reason !== 'offline')
         this.#viewer.failed?.((error as Error).message);
+    } finally {
+      this.#typeahead = undefined;
     }
   }
 
@@ -87,7 +94,10 @@ export class Follow {
   }
 
   send(bytes: Uint8Array): void {
-    if (this.#stream === undefined) return;
+    if (this.#stream === undefined) {
+      this.#typeahead?.push(bytes);
+      return;
+    }
     for (let at = 0; at < bytes.length; at += MAX_INPUT) {
       this.#link.input(this.#stream, bytes.subarray(at, at + MAX_INPUT));
     }

@@ -24,6 +24,8 @@ const MESSAGES: [string, RegExp][] = [
   ['BAD pods not ready for 15 minutes: home/photos-0', /under Events/],
   ['BAD  snapshots    no snapshot of the last seven hours', /start etcd-snapshot/],
   ['the clock is not known to be right', /chronyc burst/],
+  ['[invalid bearer token, service account token is not valid yet]', /restart kubelet/],
+  ['failed to list *v1.PersistentVolumeClaim: Unauthorized', /restart kubelet/],
   ['x509: certificate has expired or is not yet valid', /kfs renew/],
   ['etcdserver: mvcc: database space\n  exceeded', /compact|defrag/i],
   ['BAD smart disks that report good health: 1; failing: /dev/sdb', /smartctl/],

@@ -95,3 +95,26 @@ for (const id of ['scale-gone', 'ceph-osd-former'])
     assert.equal(await allows('active+recovery_unfound+degraded'), 'false');
     assert.equal(await allows('active+recovering+degraded', { unfound_objects: 1 }), 'false');
   });
+
+test('after a wrong clock, the check names the pods whose token is from the future', async () => {
+  const token = (name, seconds) => {
+    // Question marks and angle brackets give the two letters that only base64url has.
+    const claims = {
+      iss: '??????>>>>>>',
+      nbf: Date.now() / 1000 + seconds,
+      'kubernetes.io': { pod: { name } },
+    };
+    const folder = `/mnt/pods/${name}/volumes/kubernetes.io~projected/kube-api-access-pvk46/..data`;
+    const payload = Buffer.from(JSON.stringify(claims)).toString('base64url');
+    return `mkdir -p ${folder}; printf head.${payload}.signature > ${folder}/token`;
+  };
+  const check = stepById(book, 'drill-clock-tokens').check.text.replace('/var/lib/kubelet', '/mnt');
+  const seen = await isolated(`sudo() { "$@"; }
+check() {\n${check}\n}
+${token('coredns', -60)}
+${token('provisioner', 3600)}
+check || echo fails
+${token('provisioner', -60)}
+check`);
+  assert.deepEqual(seen, ['["provisioner"]', 'false', 'fails', '[]', 'true']);
+});

@@ -31,7 +31,7 @@ const WHOLE_BOOK: Runs = {
   again: [],
 };
 
-/** The suite `one-machine` has the lessons of the chapters before *Scale out*. */
+/** For the chapters before *Scale out*, the suite `one-machine` has the lessons, and `joining` the second run. */
 function withoutLessons(manifest: Manifest): Runs {
   const ids = shortestWay(manifest, 'scale-nodes', SECOND_AND_THIRD.length + 1);
   return {
@@ -39,7 +39,7 @@ function withoutLessons(manifest: Manifest): Runs {
       [...ids, ...DESTROY],
       ['--from', SCALE_OUT, '--prove', ...DESTROY],
     ],
-    again: [...ids, SCALE_OUT],
+    again: ['--from', SCALE_OUT],
   };
 }
 

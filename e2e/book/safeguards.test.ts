@@ -96,8 +96,8 @@ for (const id of ['scale-gone', 'ceph-osd-former'])
     assert.equal(await allows('active+recovering+degraded', { unfound_objects: 1 }), 'false');
   });
 
-test('after a wrong clock, the check names the pods whose token is from the future', async () => {
-  const token = (name, seconds) => {
+test('after a wrong clock, the check fails while a token is from the future, and prints none', async () => {
+  const token = (name: string, seconds: number) => {
     // Question marks and angle brackets give the two letters that only base64url has.
     const claims = {
       iss: '??????>>>>>>',
@@ -108,13 +108,13 @@ test('after a wrong clock, the check names the pods whose token is from the futu
     const payload = Buffer.from(JSON.stringify(claims)).toString('base64url');
     return `mkdir -p ${folder}; printf head.${payload}.signature > ${folder}/token`;
   };
-  const check = stepById(book, 'drill-clock-tokens').check.text.replace('/var/lib/kubelet', '/mnt');
+  const check = stepById(book, 'drill-clock-tokens').check!.text.replace('/var/lib/kubelet', '/mnt');
   const seen = await isolated(`sudo() { "$@"; }
 check() {\n${check}\n}
 ${token('coredns', -60)}
 ${token('provisioner', 3600)}
 check || echo fails
 ${token('provisioner', -60)}
-check`);
-  assert.deepEqual(seen, ['["provisioner"]', 'false', 'fails', '[]', 'true']);
+check && echo passes`);
+  assert.deepEqual(seen, ['fails', 'passes']);
 });

@@ -59,3 +59,15 @@ test('a drill in which the API paused for a long time is named, and so is one th
     'clock: the record has no pauses',
   ]);
 });
+
+test('on real machines, no step reads the pauses of a drill that only the lab can do', async () => {
+  const { steps } = await compileBook(CHECKOUT);
+  const text = steps.flatMap(({ text, labOnly }) => (labOnly ? [] : [text])).join('\n');
+  const written = new Set(text.match(/(?<=^pauses )\w+/gm));
+  const read = new Set(text.match(/(?<=\bpauses-)\w+/g));
+  assert.ok(read.size > 0);
+  assert.deepEqual(
+    [...read].filter(drill => !written.has(drill)),
+    [],
+  );
+});

@@ -1,11 +1,14 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { execaSync } from 'execa';
 
+const FOLDER = join(import.meta.dirname, 'dracut/35kfs');
+
 const bash = (script: string) =>
   execaSync('bash', ['-euc', `. ./kfs-disk.sh; . ./kfs-wait.sh; ${script}`], {
-    cwd: join(import.meta.dirname, 'dracut/35kfs'),
+    cwd: FOLDER,
   }).stdout;
 
 test("Ceph's partition begins where installed machines have it", () => {
@@ -32,4 +35,20 @@ test('a wait says what it is for, and ends', () => {
     'waiting for a disk (17 s left)\nwaiting for a disk (7 s left)\nlate',
   );
   assert.equal(bash(`${clock} wait_for 20 "a disk" let 'SECONDS == 2' && echo there`), 'there');
+});
+
+test('the installer goes on only when the kernel has read the new partitions', () => {
+  const installer = readFileSync(join(FOLDER, 'kfs-install.sh'), 'utf8');
+  const reading = /^blockdev --flushbufs.*\n([\s\S]*?)\n\n/m.exec(installer)![1];
+  const afterRefusals = (refusals: number) =>
+    bash(`disk=/dev/sda known=old left=${refusals}; unset SECONDS; SECONDS=0
+      say() { :; }; udevadm() { :; }; sleep() { SECONDS=$((SECONDS + 1)); }; fail() { echo "$1"; exit; }
+      blockdev() { ((left-- <= 0)) && known=new; }
+      ${reading}
+      echo $known`);
+  assert.deepEqual([0, 2, 1000].map(afterRefusals), [
+    'new',
+    'new',
+    "the partitions of /dev/sda didn't appear",
+  ]);
 });

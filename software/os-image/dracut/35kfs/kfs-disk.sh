@@ -39,6 +39,9 @@ partition_of() {
   lsblk --noheadings --raw --paths --output NAME,PARTLABEL "$1" | awk -v label="$2" '$2 == label { print $1; exit }'
 }
 
+# The kernel refuses to read a new partition table while udev examines a partition of the old one. sgdisk only warns.
+reread_partitions() { udevadm settle && blockdev --rereadpt "$1" && udevadm settle; }
+
 # Whether the disk holds this machine, of this cluster: its name, and the root CA that its config brings. An image that
 # was written and has never started has neither, and nothing that could be lost.
 is_this_machine() {

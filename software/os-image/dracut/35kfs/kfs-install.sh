@@ -216,8 +216,7 @@ if [[ $(blockdev --getsize64 "$disk") -ge $((28 << 30)) ]]; then
 fi
 if [[ -n $osd ]]; then sgdisk --new="8:$osd:0" --change-name=8:osd "$disk" >/dev/null; fi
 blockdev --flushbufs "$disk"
-blockdev --rereadpt "$disk" || true
-udevadm settle
+wait_for 180 "the partitions of $disk" reread_partitions "$disk" || fail "the partitions of $disk didn't appear"
 
 say "writing the machine's config to its disk"
 monitor=$(partition_of "$disk" monitor)

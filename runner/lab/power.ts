@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { KfsError } from '../../base/errors.ts';
 import { Lab } from '../../lab/lab.ts';
 import { machinePaths } from '../../lab/paths.ts';
+import { hasInstalled } from '../../software/os-image/stick.ts';
 import type { PlannedMachine } from '../plan/plan.ts';
 import { type HandsAction, handsAction, secondsAway } from '../run/attempt/hands-action.ts';
 import type { PowerDriver } from '../run/power.ts';
@@ -61,7 +62,17 @@ async function install(lab: Lab, machine: string, stick: string): Promise<void> 
   } finally {
     await lab.stick(machine);
   }
+  await assertInstalled(lab, machine, stick);
   await lab.power(machine, 'on');
+}
+
+/** An installer that has failed switches the machine off too. */
+async function assertInstalled(lab: Lab, machine: string, stick: string): Promise<void> {
+  const { mac } = (await lab.spec()).plan.machines.find(({ name }) => name === machine)!;
+  if (await hasInstalled(stick, mac)) return;
+  throw new KfsError('lab-failed', `the installer on ${machine} didn't finish`, {
+    next: `read its last lines in ${machinePaths(lab.paths, machine).log}`,
+  });
 }
 
 /** A machine that is off, such as one that waits for its installation, stays as it is. */

@@ -1,12 +1,22 @@
 /** A stick is made in the real builder, of a small image, and read back; then it is spoilt. */
 import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
-import { mkdtempSync, openSync, readFileSync, rmSync, statSync, writeFileSync, writeSync } from 'node:fs';
+import {
+  copyFileSync,
+  mkdtempSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
+import { ensureBuilder } from '../builder/builder.ts';
 import { namespacesDenied } from '../builder/namespaces.ts';
-import { makeStick, verifyStick } from './stick.ts';
+import { hasInstalled, makeStick, verifyStick } from './stick.ts';
 
 const denied = process.getuid?.() === 0 ? undefined : namespacesDenied(['--user', '--map-auto']);
 
@@ -35,6 +45,16 @@ describe('a stick', { skip: denied?.why ?? false, timeout: 900_000 }, () => {
   test('is outdated when the plan shares the disk with Ceph, which changes no config', async () => {
     const wrong = await verifyStick(at('stick.img'), folder, [{ ...machines[0]!, osd: true }]);
     assert.deepEqual(wrong, ['the plan for n1 has changed']);
+  });
+
+  test('tells which machine it has installed', async () => {
+    const { mac } = machines[0]!;
+    copyFileSync(at('stick.img'), at('used.img'));
+    assert.equal(await hasInstalled(at('used.img'), mac), false);
+    const mark = 'date | mcopy -i /stick/used.img@@2M - ::/machines/52-54-00-77-00-11.done';
+    await (await ensureBuilder()).run(['sh', '-c', mark], { binds: [{ from: folder, to: '/stick' }] });
+    assert.equal(await hasInstalled(at('used.img'), mac), true);
+    assert.equal(await hasInstalled(at('used.img'), '52:54:00:77:00:12'), false);
   });
 
   test('of which a byte has changed is told from a right one', async () => {

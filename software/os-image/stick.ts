@@ -93,16 +93,27 @@ async function make(purpose: 'install' | 'report', options: StickOptions): Promi
   }
 }
 
-/** What is wrong with a stick; empty when it holds the image and a config (or the mark of a done installation) for each machine. */
-export async function verifyStick(stick: string, image: string, machines: StickMachine[]): Promise<string[]> {
-  if (!existsSync(stick)) return ["the file doesn't exist"];
+/** The function resolves with the digest of a file on the stick. A missing file counts as empty. */
+async function readerOf(stick: string): Promise<(file: string, filter?: string) => Promise<string>> {
   const builder = await ensureBuilder();
   const binds = [{ from: dirname(resolve(stick)), to: '/stick' }];
-  const read = async (file: string, filter = 'cat') => {
+  return async (file, filter = 'cat') => {
     const script = `mcopy -n -i "/stick/$1@@2M" "::/$2" - 2>/dev/null | ${filter} | sha256sum`;
     const command = ['sh', '-c', script, 'sh', basename(stick), file];
     return (await builder.run(command, { binds, what: `reading ${stick}` })).output.slice(0, 64);
   };
+}
+
+/** The installer leaves this mark as its last act. */
+export async function hasInstalled(stick: string, mac: string): Promise<boolean> {
+  const read = await readerOf(stick);
+  return (await read(`machines/${stickName(mac)}.done`)) !== NOTHING;
+}
+
+/** What is wrong with a stick; empty when it holds the image and a config (or the mark of a done installation) for each machine. */
+export async function verifyStick(stick: string, image: string, machines: StickMachine[]): Promise<string[]> {
+  if (!existsSync(stick)) return ["the file doesn't exist"];
+  const read = await readerOf(stick);
   const wrong: string[] = [];
   if ((await read('os.raw.zst')) !== (await imageDigest(image)))
     wrong.push('its image differs from the one that you built');

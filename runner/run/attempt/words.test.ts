@@ -15,3 +15,9 @@ test('of a list, the reason is the last line that is not marked as well', () => 
   assert.equal(lastLine(`${list}line 1: prove "$A"\n`), '✘ pods   not yet: web (line 1: prove "$A")');
   assert.equal(lastLine('✔ all\n'), '✔ all');
 });
+
+test('the reason of a failed kfs-status is its bad line', () => {
+  const list = 'ok   clock\nBAD  ceph   HEALTH_WARN\nok   volumes   3 mounted\nline 1: sudo kfs-status\n';
+  assert.equal(lastLine(list), 'BAD  ceph   HEALTH_WARN (line 1: sudo kfs-status)');
+  assert.equal(lastLine('started\nok\n'), 'ok');
+});

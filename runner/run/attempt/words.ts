@@ -13,16 +13,19 @@ export function tail(text: string, bytes: number): string {
 /** The line in which bash tells which command ended a script (machine/supervisor/tell.sh). */
 const TOLD = /^line \d+: /;
 
+/** As `prove` and `kfs-status` mark a test that has passed. */
+const WELL = /^(✔|ok +\S)/;
+
 /**
  * The last line that says something, without control characters, at most 200 characters. What a failed program has
- * said comes before the command that it was, in parentheses. In a list, what is marked as well (✔) is no reason.
+ * said comes before the command that it was, in parentheses. In a list, what is marked as well (✔, ok) is no reason.
  */
 export function lastLine(text: string): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: those are what is taken out
   const plain = stripVTControlCharacters(text).replace(/[\0-\x09\x0b-\x1f\x7f]/g, ' ');
   const lines = plain.split('\n').map(line => line.trim());
   const said = lines.filter(line => line !== '');
-  const wrong = said.filter(line => !line.startsWith('✔'));
+  const wrong = said.filter(line => !WELL.test(line));
   const [before, last = ''] = ['', ...(wrong.length > 0 ? wrong : said)].slice(-2).map(atMost);
   return before && TOLD.test(last) ? `${before} (${last})` : last;
 }

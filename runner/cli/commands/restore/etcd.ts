@@ -1,7 +1,10 @@
 /** `kfs restore etcd`: rebuilds etcd from its newest copy, after it has lost its majority. */
 import type { Command } from 'commander';
+import { KfsError } from '../../../../base/errors.ts';
 import { chooseBackup } from '../../../cluster/backup/catalog.ts';
+import { ETCD_PROCEDURE, forgetIfRefused } from '../../../cluster/restore/etcd.ts';
 import { chooseForSteps } from '../../../cluster/restore/workstation.ts';
+import type { StatePaths } from '../../../state.ts';
 import { globals } from '../../context.ts';
 import { type ProcedureFlags, runCommand, withProcedureOptions } from '../../procedure.ts';
 import { openSession, warnIfIncomplete } from '../backup/session.ts';
@@ -21,11 +24,21 @@ export function registerEtcd(restore: Command): void {
       const backup = programs && (await chooseBackup(programs, flags.from));
       if (programs && backup) await warnIfIncomplete(programs, backup);
       await runCommand(context, flags, {
-        name: 'restore-etcd',
+        name: ETCD_PROCEDURE,
         what: 'the restore',
         done: 'etcd and Kubernetes work again. To see the rest: kfs health',
         about: backup?.id,
         prepare: () => chooseForSteps(context.paths, backup?.id),
+      }).catch((error: unknown) => {
+        throw afterFailure(context.paths, error);
       });
     });
+}
+
+function afterFailure(paths: StatePaths, error: unknown): unknown {
+  if (!(error instanceof KfsError) || !['step-failed', 'interrupted'].includes(error.code)) return error;
+  if (!forgetIfRefused(paths) || error.code === 'interrupted') return error;
+  return new KfsError(error.code, error.message, {
+    next: 'nothing has changed. If etcd works, look for the fault with kfs health. Otherwise, correct the cause, and run the same command again',
+  });
 }

@@ -44,6 +44,7 @@ const FAILED_STEPS: [string, string, RegExp][] = [
   ['software-build', `etcd/3.7.4/amd64/etcd: ${MISMATCH}`, /kfs mirror verify/],
   ['etcd-programs', `etcd/3.7.4/amd64/etcd: ${MISMATCH}`, /The programs again/],
   ['base-registry-fill', `./0a/0a1b/data: ${MISMATCH}`, /stop registry/],
+  ['os-install', "the lab couldn't do this: the installer on attic didn't finish", /kfs lab screen/],
   ['etcd-join', 'line 11: test -n "$member"', /Switch on the machines/],
   ['upgrade-well', "BAD  units  failed: sick.service\nline 1: sed '/^ok/d' (in a pipe: 1 0)", /kfs health/],
   ['upgrade-os-try', `BAD  units  failed: kubelet.service\n${SICK}`, /mount the spare root/],

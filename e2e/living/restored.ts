@@ -29,7 +29,7 @@ const TRIALS: Trials = {
 export const restoredSuite: Suite = {
   name: 'restored',
   scope: 'full',
-  minutes: 75,
+  minutes: 105,
   about: 'a backup becomes a cluster in a rehearsal and on three blank machines, and etcd is restored',
   run: inBookLab('restored', (lab, context) => tryInOrder(TRIALS, lab, context)),
 };

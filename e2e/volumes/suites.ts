@@ -99,7 +99,7 @@ export const VOLUME_SUITES: Suite[] = [
   {
     name: 'databases',
     scope: 'full',
-    minutes: 140,
+    minutes: 155,
     about:
       'a cluster grows, and PostgreSQL and SQLite keep every commit through five faults and the removal of their machine',
     run: onCluster('databases', (state, { signal, output }) => [

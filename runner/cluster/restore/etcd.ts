@@ -7,14 +7,14 @@ import { ProcedureProgress } from '../procedure/progress.ts';
 export const ETCD_PROCEDURE = 'restore-etcd';
 const FIRST_STEP = 'restore-etcd-needed';
 
-/**
- * Returns true if the attempt hasn't got past that step. The next one then tests all members again, because those that
- * were down may work by then.
- */
-export function forgetIfRefused(paths: StatePaths): boolean {
+/** Whether one attempt has found all members down. Until then, it has changed nothing. */
+export function hasBegun(paths: StatePaths): boolean {
   const progress = new ProcedureProgress(paths, ETCD_PROCEDURE);
   const members = loadPlan(paths.plan).machines.filter(({ roles }) => roles.includes('etcd'));
-  if (members.every(({ name }) => progress.has(keyOf({ step: FIRST_STEP, subject: name })))) return false;
-  progress.finish();
-  return true;
+  return members.every(({ name }) => progress.has(keyOf({ step: FIRST_STEP, subject: name })));
+}
+
+/** Members that an earlier attempt found down may work by now, so several attempts must not add up to all. */
+export function forgetUnlessBegun(paths: StatePaths): void {
+  if (!hasBegun(paths)) new ProcedureProgress(paths, ETCD_PROCEDURE).finish();
 }

@@ -35,9 +35,9 @@ async function attemptAfter(t: TestContext, down: string[]) {
   return { stderr, remembered: keys.filter(key => progress().has(key)).length };
 }
 
-test('a restore that was refused forgets which members were down, and says that nothing has changed', async t => {
+test('a restore tests all members again, however the last attempt ended before it had found all down', async t => {
   const { stderr, remembered } = await attemptAfter(t, ['n1', 'n2']);
-  assert.match(stderr, /`restore-etcd-needed` for n3.*nothing has changed.*kfs health/s);
+  assert.match(stderr, /`restore-etcd-needed` for n1.*this attempt has changed nothing.*kfs health/s);
   assert.equal(remembered, 0);
 });
 

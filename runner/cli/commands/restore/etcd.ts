@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import { KfsError } from '../../../../base/errors.ts';
 import { chooseBackup } from '../../../cluster/backup/catalog.ts';
-import { ETCD_PROCEDURE, forgetIfRefused } from '../../../cluster/restore/etcd.ts';
+import { ETCD_PROCEDURE, forgetUnlessBegun, hasBegun } from '../../../cluster/restore/etcd.ts';
 import { chooseForSteps } from '../../../cluster/restore/workstation.ts';
 import type { StatePaths } from '../../../state.ts';
 import { globals } from '../../context.ts';
@@ -23,6 +23,7 @@ export function registerEtcd(restore: Command): void {
       const programs = flags.from === undefined ? undefined : openSession(command).programs;
       const backup = programs && (await chooseBackup(programs, flags.from));
       if (programs && backup) await warnIfIncomplete(programs, backup);
+      forgetUnlessBegun(context.paths);
       await runCommand(context, flags, {
         name: ETCD_PROCEDURE,
         what: 'the restore',
@@ -36,9 +37,8 @@ export function registerEtcd(restore: Command): void {
 }
 
 function afterFailure(paths: StatePaths, error: unknown): unknown {
-  if (!(error instanceof KfsError) || !['step-failed', 'interrupted'].includes(error.code)) return error;
-  if (!forgetIfRefused(paths) || error.code === 'interrupted') return error;
+  if (!(error instanceof KfsError) || error.code !== 'step-failed' || hasBegun(paths)) return error;
   return new KfsError(error.code, error.message, {
-    next: 'nothing has changed. If etcd works, look for the fault with kfs health. Otherwise, correct the cause, and run the same command again',
+    next: 'this attempt has changed nothing. If etcd works, look for the fault with kfs health. Otherwise, correct the cause, and run the same command again',
   });
 }

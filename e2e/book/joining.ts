@@ -1,7 +1,7 @@
 /**
  * Slow: power on new machine. A second and a third join a cluster while the workstation's runner is on, and a fourth and a
- * fifth while it's off, and the first machine too. Then nothing is left to do. With `--full`, a blank machine replaces
- * the first, and every check passes.
+ * fifth while it's off, and the first machine too. After the steps that a join leaves to the reader, nothing is left to
+ * do. With `--full`, all lessons run on the five, a blank machine replaces the first, and every check passes.
  */
 import type { Suite } from '../harness/suite.ts';
 import { joinWhileAway } from './away.ts';
@@ -17,11 +17,16 @@ const GROWN = 'scale-where';
 const AWAY = 'away-services';
 /** A join also runs steps of this chapter that come after `GROWN`, which the second run doesn't check. */
 const SCALE_OUT = 'many-machines/scale-out';
+/** What a join leaves to the reader, up to `GROWN`. The second run fails if it leaves more. */
+const LEFT_BY_A_JOIN = [
+  ['trust-backup', 'os-stick', 'storage-older-volumes'],
+  ['--from', SCALE_OUT, '--to', GROWN],
+];
 
 export const joiningSuite: Suite = {
   name: 'joining',
   scope: 'full',
-  minutes: 130,
+  minutes: 170,
   about:
     'blank machines join by themselves, two with the runner, and two while the workstation and the first machine are off',
   run: onCluster('joining', (state, { signal, full }) => [
@@ -32,7 +37,7 @@ export const joiningSuite: Suite = {
     () => addMachines(state, ['2'], [], signal),
     () => joinWhileAway(state, ['n4', 'n5'], 'n1', signal),
     () => becomesWell(state, signal),
-    () => runBook(state, ['--to', GROWN], signal),
+    ...(full ? [['--to', GROWN]] : LEFT_BY_A_JOIN).map(args => () => runBook(state, args, signal)),
     () => runBook(state, ['--twice', '--to', GROWN], signal),
     () => runBook(state, [AWAY, '--twice'], signal),
     ...(full ? [() => replace(state, 'n1', signal), () => becomesWell(state, signal)] : []),

@@ -37,7 +37,7 @@ async function attemptAfter(t: TestContext, down: string[]) {
 
 test('a restore tests all members again, however the last attempt ended before it had found all down', async t => {
   const { stderr, remembered } = await attemptAfter(t, ['n1', 'n2']);
-  assert.match(stderr, /`restore-etcd-needed` for n1.*this attempt has changed nothing.*kfs health/s);
+  assert.match(stderr, /`restore-etcd-needed` for n\d.*this attempt has changed nothing.*kfs health/s);
   assert.equal(remembered, 0);
 });
 

@@ -3,9 +3,10 @@ import type { Command } from 'commander';
 import { KfsError } from '../../../../base/errors.ts';
 import { chooseBackup } from '../../../cluster/backup/catalog.ts';
 import { ETCD_PROCEDURE, forgetUnlessBegun, hasBegun } from '../../../cluster/restore/etcd.ts';
+import { awaitKubelets } from '../../../cluster/restore/kubelets.ts';
 import { chooseForSteps } from '../../../cluster/restore/workstation.ts';
 import type { StatePaths } from '../../../state.ts';
-import { globals } from '../../context.ts';
+import { globals, teller } from '../../context.ts';
 import { type ProcedureFlags, runCommand, withProcedureOptions } from '../../procedure.ts';
 import { openSession, warnIfIncomplete } from '../backup/session.ts';
 
@@ -24,14 +25,19 @@ export function registerEtcd(restore: Command): void {
       const backup = programs && (await chooseBackup(programs, flags.from));
       if (programs && backup) await warnIfIncomplete(programs, backup);
       forgetUnlessBegun(context.paths);
+      let isRestored = false;
       await runCommand(context, flags, {
         name: ETCD_PROCEDURE,
         what: 'the restore',
         done: 'etcd and Kubernetes work again. To see the rest: kfs health',
         about: backup?.id,
         prepare: () => chooseForSteps(context.paths, backup?.id),
+        verify() {
+          isRestored = true;
+          awaitKubelets(context.paths, teller(context));
+        },
       }).catch((error: unknown) => {
-        throw afterFailure(context.paths, error);
+        throw isRestored ? error : afterFailure(context.paths, error);
       });
     });
 }

@@ -3,8 +3,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { shellArgv } from '../../runner/machine/argv.ts';
 import { ptyShell } from '../../runner/machine/shell.ts';
 import { cannotRunSshd } from '../../runner/machine/testing/sshd.ts';
-import { Desk } from './support/desk.ts';
 import { alternately, notRun, percentile, print, printLoad, timed } from './support/figures.ts';
+import { Testbed } from './support/testbed.ts';
 
 const SIZE = { columns: 80, rows: 24 };
 /** The terminal's own echo and nothing else: no shell that draws a line. */
@@ -18,8 +18,8 @@ interface Terminal {
   heard: () => void;
 }
 
-async function ours(desk: Desk): Promise<Terminal> {
-  const page = await desk.page();
+async function ours(testbed: Testbed): Promise<Terminal> {
+  const page = await testbed.page();
   const { shell } = await page.ask({ type: 'shell.open', machine: 'n1', size: SIZE });
   const followed = await page.follow({ shell });
   const terminal: Terminal = { type: text => page.type(followed.stream, text), heard: () => {} };
@@ -27,8 +27,8 @@ async function ours(desk: Desk): Promise<Terminal> {
   return terminal;
 }
 
-function plain(desk: Desk): Terminal & { kill(): void } {
-  const pty = ptyShell('ssh', shellArgv(desk.sshd, desk.socket), SIZE, '/');
+function plain(testbed: Testbed): Terminal & { kill(): void } {
+  const pty = ptyShell('ssh', shellArgv(testbed.sshd, testbed.socket), SIZE, '/');
   const kill = () => pty.kill();
   const terminal = { type: (text: string) => pty.write(Buffer.from(text)), heard: () => {}, kill };
   pty.onData(() => terminal.heard());
@@ -60,9 +60,9 @@ async function echo(terminal: Terminal): Promise<number> {
 const cannot = cannotRunSshd();
 if (cannot) notRun('the echo of a key', cannot);
 else {
-  await using desk = await Desk.open();
-  await desk.startRig();
-  const [page, ssh] = [await ours(desk), plain(desk)];
+  await using testbed = await Testbed.open();
+  await testbed.startRig();
+  const [page, ssh] = [await ours(testbed), plain(testbed)];
   await Promise.all([settled(page), settled(ssh)]);
   const works = { page: () => echo(page), ssh: () => echo(ssh) };
   const times = await alternately(works, { rounds: 1000, seconds: 30, warm: 50 });

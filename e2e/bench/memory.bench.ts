@@ -1,10 +1,10 @@
 /** The runner's memory: with a page that reads slowly, and through a step that writes a gigabyte. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { cannotRunSshd } from '../../runner/machine/testing/sshd.ts';
-import { Desk } from './support/desk.ts';
 import { notRun, print, printLoad } from './support/figures.ts';
 import type { Page } from './support/page.ts';
 import { DELUGE, FLOOD, RIG_BOOK } from './support/rig.ts';
+import { Testbed } from './support/testbed.ts';
 
 const GOAL = { value: 200 };
 /** Before each acknowledgement of the slow page, in milliseconds. */
@@ -20,20 +20,20 @@ async function begin(page: Page, step: string): Promise<{ run: string; over: Pro
   return { run: await started, over };
 }
 
-async function slowPage(desk: Desk): Promise<void> {
-  const page = await desk.page();
+async function slowPage(testbed: Testbed): Promise<void> {
+  const page = await testbed.page();
   const { run, over } = await begin(page, 'local-flood');
   const followed = await page.follow({ run }, SLOW);
   const { outcome } = await over;
   if (outcome !== 'done') throw new Error(outcome);
   const left = ((FLOOD - followed.bytes) / 1024 / 1024).toFixed(0);
   const name = `memory with 100 MB for a slow page, ${left} MB of it still to be shown`;
-  print({ name, value: desk.peak(), unit: 'MB', goal: GOAL });
+  print({ name, value: testbed.peak(), unit: 'MB', goal: GOAL });
   page.close();
 }
 
-async function gigabyte(desk: Desk): Promise<void> {
-  const page = await desk.page();
+async function gigabyte(testbed: Testbed): Promise<void> {
+  const page = await testbed.page();
   const { run, over } = await begin(page, 'deluge');
   const ended = await Promise.race([over, delay(PATIENCE, undefined, { ref: false })]);
   const { bytes } = await page.ask({ type: 'run.info', run });
@@ -43,18 +43,18 @@ async function gigabyte(desk: Desk): Promise<void> {
   const how = ended
     ? '1 GB through the journal'
     : `a step stopped on its way to 1 GB, after ${PATIENCE / 1000} s`;
-  print({ name: `memory with ${how}`, value: desk.peak(), unit: 'MB', goal: GOAL });
+  print({ name: `memory with ${how}`, value: testbed.peak(), unit: 'MB', goal: GOAL });
   await over;
 }
 
 const cannot = cannotRunSshd();
 if (cannot) notRun('memory', cannot);
 else {
-  await using desk = await Desk.open();
-  await desk.startRig();
-  await desk.page();
-  print({ name: 'memory at rest', value: desk.peak(), unit: 'MB' });
-  await slowPage(desk);
-  await gigabyte(desk);
+  await using testbed = await Testbed.open();
+  await testbed.startRig();
+  await testbed.page();
+  print({ name: 'memory at rest', value: testbed.peak(), unit: 'MB' });
+  await slowPage(testbed);
+  await gigabyte(testbed);
   printLoad();
 }

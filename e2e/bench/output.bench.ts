@@ -1,9 +1,9 @@
 /** 100 MB of output: a step's through journal and page, and a terminal's through the page, beside WeTTY's. */
 import { cannotRunSshd } from '../../runner/machine/testing/sshd.ts';
-import { Desk } from './support/desk.ts';
 import { alternately, median, notRun, print, printLoad } from './support/figures.ts';
 import type { Page } from './support/page.ts';
 import { FLOOD, floodCommand, floodDigest, RIG_BOOK } from './support/rig.ts';
+import { Testbed } from './support/testbed.ts';
 import { cannotGetWetty, Wetty } from './support/wetty.ts';
 
 const TITLE = '100 MB of output over ssh';
@@ -58,11 +58,11 @@ const rate = (ms: number): number => (megabytes / ms) * 1000;
 const cannot = cannotRunSshd();
 if (cannot) notRun(TITLE, cannot);
 else {
-  await using desk = await Desk.open();
-  await desk.startRig();
-  const page = await desk.page();
+  await using testbed = await Testbed.open();
+  await testbed.startRig();
+  const page = await testbed.page();
   const noPeer = await cannotGetWetty();
-  const wetty = noPeer ? undefined : await Wetty.start(desk.sshd, floodCommand(FLOOD));
+  const wetty = noPeer ? undefined : await Wetty.start(testbed.sshd, floodCommand(FLOOD));
   const works = { step: () => throughStep(page), terminal: () => throughTerminal(page) };
   const times = wetty
     ? await alternately({ ...works, peer: () => throughWetty(wetty) }, ROUNDS)

@@ -14,17 +14,17 @@ import { createRunner } from '../../runner/run/engine.ts';
 import type { Runner } from '../../runner/run/runner.ts';
 import { statePaths } from '../../runner/state.ts';
 import { ChapterInChromium } from './support/chromium.ts';
-import { Desk } from './support/desk.ts';
 import { alternately, median, notRun, percentile, print, printLoad, timed } from './support/figures.ts';
 import { RIG_BOOK, RIG_PLAN } from './support/rig.ts';
+import { Testbed } from './support/testbed.ts';
 
 const PEER = '`ssh -S … true`';
 /** Between two rounds: what a run tidies up in the background is done. */
 const PAUSE = 100;
 
-const plainSsh = (desk: Desk, ...command: string[]): string[] => [
-  ...['-F', desk.sshd.configFile, '-S', desk.socket],
-  ...[desk.sshd.name, ...command],
+const plainSsh = (testbed: Testbed, ...command: string[]): string[] => [
+  ...['-F', testbed.sshd.configFile, '-S', testbed.socket],
+  ...[testbed.sshd.name, ...command],
 ];
 
 async function trueStep(runner: Runner): Promise<void> {
@@ -36,10 +36,10 @@ async function trueStep(runner: Runner): Promise<void> {
   if (outcome !== 'done') throw new Error(reason);
 }
 
-async function overhead(desk: Desk): Promise<void> {
-  const { configFile, name } = desk.sshd;
+async function overhead(testbed: Testbed): Promise<void> {
+  const { configFile, name } = testbed.sshd;
   const runner = await createRunner({
-    ...{ manifest: RIG_BOOK, plan: RIG_PLAN, paths: statePaths(join(desk.dir, 'state')) },
+    ...{ manifest: RIG_BOOK, plan: RIG_PLAN, paths: statePaths(join(testbed.dir, 'state')) },
     machines: machine => (machine === 'n1' ? sshMachine({ name, configFile }) : null),
   });
   const rested = async (work: () => Promise<unknown>) => {
@@ -49,7 +49,7 @@ async function overhead(desk: Desk): Promise<void> {
   const times = await alternately(
     {
       ours: () => rested(() => trueStep(runner)),
-      peer: () => rested(() => promisify(execFile)('ssh', plainSsh(desk, 'true'))),
+      peer: () => rested(() => promisify(execFile)('ssh', plainSsh(testbed, 'true'))),
     },
     { rounds: 40, seconds: 20, warm: 3 },
   );
@@ -69,20 +69,20 @@ async function overhead(desk: Desk): Promise<void> {
 }
 
 /** Milliseconds until plain ssh with a PTY has printed something. */
-async function firstOutput(desk: Desk): Promise<number> {
+async function firstOutput(testbed: Testbed): Promise<number> {
   return timed(async () => {
     const size = { columns: 80, rows: 24 };
-    const ssh = ptyShell('ssh', ['-tt', ...plainSsh(desk, 'echo hello')], size, '/');
+    const ssh = ptyShell('ssh', ['-tt', ...plainSsh(testbed, 'echo hello')], size, '/');
     await new Promise<void>(resolve => ssh.onData(() => resolve()));
   });
 }
 
-async function click(desk: Desk): Promise<void> {
-  const chapter = await ChapterInChromium.open(desk.sshd);
+async function click(testbed: Testbed): Promise<void> {
+  const chapter = await ChapterInChromium.open(testbed.sshd);
   if (typeof chapter === 'string') return notRun('click to first output', chapter);
   await using page = chapter;
   const times = await alternately(
-    { ours: () => page.clickToOutput(), peer: () => firstOutput(desk) },
+    { ours: () => page.clickToOutput(), peer: () => firstOutput(testbed) },
     { rounds: 15, seconds: 15, warm: 2 },
   );
   const peer = { name: 'plain `ssh -S -tt … echo`', value: median(times.peer) };
@@ -97,8 +97,8 @@ async function click(desk: Desk): Promise<void> {
 const cannot = cannotRunSshd();
 if (cannot) notRun('overhead of a step', cannot);
 else {
-  await using desk = await Desk.open();
-  await overhead(desk);
-  await click(desk);
+  await using testbed = await Testbed.open();
+  await overhead(testbed);
+  await click(testbed);
   printLoad();
 }

@@ -8,7 +8,7 @@ import { inBookLab } from '../book/book-lab.ts';
 import { joinWithRunner } from '../book/power-on.ts';
 import { CERTUTIL, CHROMIUM } from '../harness/packages.ts';
 import type { Suite } from '../harness/suite.ts';
-import { type Household, lacking, type Trials, tryInOrder } from './trials.ts';
+import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts';
 import { addCategory, categories, loggedIn } from './visitor.ts';
 
 const UP_TO_THE_DRILLS = ['--from', 'apps-cluster', '--to', 'apps-news-store'];
@@ -44,81 +44,81 @@ export const applicationsSuite: Suite = {
   ),
 };
 
-async function begin(household: Household): Promise<string[]> {
-  await household.begin();
-  await household.kfs('lab', 'backups');
-  await setUpBackups(household);
-  return household.changes();
+async function begin(cluster: TestCluster): Promise<string[]> {
+  await cluster.begin();
+  await cluster.kfs('lab', 'backups');
+  await setUpBackups(cluster);
+  return cluster.changes();
 }
 
-async function setUpBackups(household: Household): Promise<void> {
-  await household.kfs('run', '--from', 'backup-cluster', '--to', 'backup-status');
-  await household.kfs('run', 'restore-claims', 'restore-volume-command', 'restore-claim-command');
+async function setUpBackups(cluster: TestCluster): Promise<void> {
+  await cluster.kfs('run', '--from', 'backup-cluster', '--to', 'backup-status');
+  await cluster.kfs('run', 'restore-claims', 'restore-volume-command', 'restore-claim-command');
 }
 
-async function runChapter(household: Household): Promise<string[]> {
-  await household.kfs('lab', 'applications');
-  await household.steps('run', ...UP_TO_THE_DRILLS, '--prove');
-  await household.kfs('run', ...UP_TO_THE_DRILLS, '--twice');
-  return household.changes();
+async function runChapter(cluster: TestCluster): Promise<string[]> {
+  await cluster.kfs('lab', 'applications');
+  await cluster.steps('run', ...UP_TO_THE_DRILLS, '--prove');
+  await cluster.kfs('run', ...UP_TO_THE_DRILLS, '--twice');
+  return cluster.changes();
 }
 
-async function store({ lab: { paths } }: Household): Promise<string[]> {
+async function store({ lab: { paths } }: TestCluster): Promise<string[]> {
   const untrusted = await loggedIn(paths, categories, false).catch((error: Error) => error.message);
   await loggedIn(paths, page => addCategory(page, TITLE));
   return lacking(untrusted, /ERR_CERT_AUTHORITY_INVALID/);
 }
 
-async function runDrills(household: Household): Promise<string[]> {
-  await household.steps('run', 'living-with-it/applications-drills', 'apps-drill-restore', '--force');
-  return lacking(await loggedIn(household.lab.paths, categories), new RegExp(TITLE));
+async function runDrills(cluster: TestCluster): Promise<string[]> {
+  await cluster.steps('run', 'living-with-it/applications-drills', 'apps-drill-restore', '--force');
+  return lacking(await loggedIn(cluster.lab.paths, categories), new RegExp(TITLE));
 }
 
-async function addSite(household: Household): Promise<string[]> {
-  const { paths } = household.lab;
+async function addSite(cluster: TestCluster): Promise<string[]> {
+  const { paths } = cluster.lab;
   const { domain, applications } = loadPlan(paths.plan);
   const sites = [...applications!.sites, { name: 'again', namespace: 'hello' }];
   setInPlan(paths.plan, ['applications', 'sites'], sites);
   const rule = `--rule=again.${domain}/*=hello:80`;
-  await household.lab.kubectl('create', 'ingress', 'again', '--namespace=hello', rule);
-  await household.kfs('run', '--stale');
-  await household.kfs('run', 'apps-names-answer', '--force');
-  return lacking(await household.program('visit', 'again', ...PATIENTLY), /your own image/);
+  await cluster.lab.kubectl('create', 'ingress', 'again', '--namespace=hello', rule);
+  await cluster.kfs('run', '--stale');
+  await cluster.kfs('run', 'apps-names-answer', '--force');
+  return lacking(await cluster.program('visit', 'again', ...PATIENTLY), /your own image/);
 }
 
-async function renew(household: Household): Promise<string[]> {
-  const warned = await household.lab.root(`
+async function renew(cluster: TestCluster): Promise<string[]> {
+  const warned = await cluster.lab.root(`
     openssl req -x509 -newkey ed25519 -noenc -keyout /dev/null -subj /CN=soon -days 59 -out /etc/kfs/sites.crt
     kfs-status || true`);
-  const before = await servedFingerprint(household);
-  await household.steps('renew');
-  const issued = new X509Certificate(readFileSync(join(household.lab.paths.pki, 'cluster/sites.crt')));
-  const served = await servedFingerprint(household);
+  const before = await servedFingerprint(cluster);
+  await cluster.steps('renew');
+  const issued = new X509Certificate(readFileSync(join(cluster.lab.paths.pki, 'cluster/sites.crt')));
+  const served = await servedFingerprint(cluster);
   return [
     ...lacking(warned, /^BAD +certificates/m),
     ...(served !== before && served === issued.fingerprint256 ? [] : ['the door serves an old certificate']),
-    ...(await household.whenWell('health')),
+    ...(await cluster.whenWell('health')),
   ];
 }
 
-async function servedFingerprint(household: Household): Promise<string> {
-  const told = await household.program('visit', 'front-door', '--write-out', '%{certs}');
+async function servedFingerprint(cluster: TestCluster): Promise<string> {
+  const told = await cluster.program('visit', 'front-door', '--write-out', '%{certs}');
   return new X509Certificate(told.slice(told.indexOf('-----BEGIN'))).fingerprint256;
 }
 
-async function conform(household: Household): Promise<string[]> {
-  await household.steps('run', ...CONFORMANCE);
-  return household.changes();
+async function conform(cluster: TestCluster): Promise<string[]> {
+  await cluster.steps('run', ...CONFORMANCE);
+  return cluster.changes();
 }
 
-async function grow(household: Household): Promise<string[]> {
-  await household.kfs('plan', 'add', '2');
-  await household.kfs('lab', 'up', '--closed', '--no-power');
-  const { failed } = await joinWithRunner(household.lab.state, ['n2', 'n3'], household.signal);
+async function grow(cluster: TestCluster): Promise<string[]> {
+  await cluster.kfs('plan', 'add', '2');
+  await cluster.kfs('lab', 'up', '--closed', '--no-power');
+  const { failed } = await joinWithRunner(cluster.lab.state, ['n2', 'n3'], cluster.signal);
   if (failed > 0) return ["the new machines haven't joined"];
-  await household.kfs('run', '--from', 'scale-nodes', '--to', 'scale-spread');
-  await setUpBackups(household);
-  await household.steps('run', ...UP_TO_THE_DRILLS);
-  await household.kfs('run', ...UP_TO_THE_DRILLS, '--twice');
-  return lacking(await loggedIn(household.lab.paths, categories), new RegExp(TITLE));
+  await cluster.kfs('run', '--from', 'scale-nodes', '--to', 'scale-spread');
+  await setUpBackups(cluster);
+  await cluster.steps('run', ...UP_TO_THE_DRILLS);
+  await cluster.kfs('run', ...UP_TO_THE_DRILLS, '--twice');
+  return lacking(await loggedIn(cluster.lab.paths, categories), new RegExp(TITLE));
 }

@@ -5,7 +5,7 @@ import type { Suite } from '../harness/suite.ts';
 import { DAMAGE } from './damage.ts';
 import { repositoryOf, takeBackup } from './restored.ts';
 import { replaceAllKeys, replaceLoginKey } from './theft.ts';
-import { type Household, lacking, type Trials, tryInOrder } from './trials.ts';
+import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts';
 
 export const TRIALS: Trials = {
   'one machine takes a backup': takeBackup,
@@ -29,10 +29,10 @@ export const badDaysSuite: Suite = {
 
 const LEDGER = `image=$(kubectl get pv -o json | jq -r '.items[].spec | select(.claimRef.name == "data-ledger-0").csi.volumeHandle // empty')`;
 
-async function largeClaim(household: Household): Promise<string[]> {
-  await household.steps('run', '--from', 'restore-claims', '--to', 'restore-claim-command');
-  await household.steps('run', '--from', 'alerts-access', '--to', 'alerts-await');
-  const said = await household.shell(`kubectl apply -n book -f - <<EOF
+async function largeClaim(cluster: TestCluster): Promise<string[]> {
+  await cluster.steps('run', '--from', 'restore-claims', '--to', 'restore-claim-command');
+  await cluster.steps('run', '--from', 'alerts-access', '--to', 'alerts-await');
+  const said = await cluster.shell(`kubectl apply -n book -f - <<EOF
 ---
 { apiVersion: v1, kind: Pod, metadata: { name: waiting }, spec: { nodeSelector: { no-such: label },
   securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } },
@@ -49,8 +49,8 @@ backup-machine bash -ec '. /usr/local/lib/kfs/backup-tree.bash
 }
 
 /** Ceph doesn't apply its limit to an image without snapshots. */
-async function unreadableVolume(household: Household): Promise<string[]> {
-  const said = await household.shell(`${LEDGER}
+async function unreadableVolume(cluster: TestCluster): Promise<string[]> {
+  const said = await cluster.shell(`${LEDGER}
 backup-machine rbd snap create "block/$image@first"
 backup-machine rbd snap limit set --limit 1 "block/$image"
 fails kfs backup now
@@ -58,7 +58,7 @@ backup-machine rbd snap limit clear "block/$image"
 backup-machine rbd snap rm "block/$image@first"
 kfs backup list; kfs backup claims
 fails kfs restore claim book/data-ledger-0 --dry-run
-fails kfs --state "$KFS_STATE/none" restore workstation '${repositoryOf(household.lab.paths)}' \\
+fails kfs --state "$KFS_STATE/none" restore workstation '${repositoryOf(cluster.lab.paths)}' \\
   --dry-run --backup-passphrase-file="$KFS_PKI/restic/passphrase"
 kfs backup now`);
   return lacking(
@@ -70,28 +70,28 @@ kfs backup now`);
   );
 }
 
-async function fullTarget(household: Household): Promise<string[]> {
-  const said = await household.shell(`kfs lab backups full
+async function fullTarget(cluster: TestCluster): Promise<string[]> {
+  const said = await cluster.shell(`kfs lab backups full
 kfs restore claim book/data-ledger-0
 kfs lab backups on
 kubectl delete pvc -n book data-ledger-0-restored`);
   return lacking(said, /restored book\/data-ledger-0 as/);
 }
 
-async function silentTarget(household: Household): Promise<string[]> {
-  const said = await household.shell(`kfs lab backups off
+async function silentTarget(cluster: TestCluster): Promise<string[]> {
+  const said = await cluster.shell(`kfs lab backups off
 timeout --preserve-status --kill-after=20 40 kfs restore claim book/desk || echo "status $?"
 kfs lab backups on`);
   return lacking(said, /waiting up to \d+ seconds for the backups' target/, /status 130/);
 }
 
 /** The damage stays for the last trial. */
-async function damagedPack(household: Household): Promise<string[]> {
-  const said = await household.shell(`${DAMAGE}
+async function damagedPack(cluster: TestCluster): Promise<string[]> {
+  const said = await cluster.shell(`${DAMAGE}
 kfs-restic() { backup-machine kfs-restic "$@" < /dev/null; }
 kubectl exec -n book deployment/writer -- sh -c 'echo a photo > /desk/photo; sync'
 kfs backup now
-damage '${repositoryOf(household.lab.paths)}' 'a photo'
+damage '${repositoryOf(cluster.lab.paths)}' 'a photo'
 fails kfs backup check --all
 kfs backup now
 fails kfs health
@@ -107,8 +107,8 @@ kubectl delete pvc -n book desk-restored`);
   );
 }
 
-async function messages(household: Household): Promise<string[]> {
-  const said = await household.shell(`${LEDGER}
+async function messages(cluster: TestCluster): Promise<string[]> {
+  const said = await cluster.shell(`${LEDGER}
 device=$(backup-machine rbd device list | awk -v image="$image" '$0 ~ " " image { print $NF }')
 backup-machine sh -c "echo drill > /sys/fs/ext4/$(basename "$device")/trigger_fs_error"
 await-alerts 0 BAD volumes

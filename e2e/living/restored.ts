@@ -7,7 +7,7 @@ import { loadPlan } from '../../runner/plan/load.ts';
 import type { StatePaths } from '../../runner/state.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import type { Suite } from '../harness/suite.ts';
-import { type Household, lacking, type Trials, tryInOrder } from './trials.ts';
+import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts';
 
 /** Only the example with a block device made by hand is missing. */
 const REPORT = [
@@ -36,21 +36,21 @@ export const restoredSuite: Suite = {
 
 export const repositoryOf = (paths: StatePaths): string => labRepository(paths, loadPlan(paths.plan))!;
 
-export async function takeBackup(household: Household): Promise<string[]> {
-  await household.begin();
-  await household.kfs('lab', 'backups');
-  await household.kfs('lab', 'alerts');
-  await household.steps('run', '--from', 'backup-cluster', '--to', 'backup-unsaved', '--prove');
-  return lacking(await household.kfs('backup', 'claims'), /book\/data-ledger-0 +block .* yes/);
+export async function takeBackup(cluster: TestCluster): Promise<string[]> {
+  await cluster.begin();
+  await cluster.kfs('lab', 'backups');
+  await cluster.kfs('lab', 'alerts');
+  await cluster.steps('run', '--from', 'backup-cluster', '--to', 'backup-unsaved', '--prove');
+  return lacking(await cluster.kfs('backup', 'claims'), /book\/data-ledger-0 +block .* yes/);
 }
 
-async function rehearse(household: Household): Promise<string[]> {
-  const folder = repositoryOf(household.lab.paths);
+async function rehearse(cluster: TestCluster): Promise<string[]> {
+  const folder = repositoryOf(cluster.lab.paths);
   const times = () => globSync('**', { cwd: folder }).map(name => statSync(join(folder, name)).mtimeMs);
   // Two labs would compete for the processors.
-  await household.kfs('lab', 'down', '--cut');
+  await cluster.kfs('lab', 'down', '--cut');
   const before = times().join();
-  const report = await household.steps('run', 'restore-rehearsal', '--verbose');
+  const report = await cluster.steps('run', 'restore-rehearsal', '--verbose');
   return [
     ...lacking(report, ...REPORT),
     ...(times().join() === before ? [] : ['the repository has changed']),
@@ -58,18 +58,18 @@ async function rehearse(household: Household): Promise<string[]> {
 }
 
 /** Leaves blank disks, and a state directory that comes from the backup. */
-export async function loseEverything(household: Household): Promise<void> {
-  const { paths } = household.lab;
+export async function loseEverything(cluster: TestCluster): Promise<void> {
+  const { paths } = cluster.lab;
   const repository = repositoryOf(paths);
   const paper = mkdtempSync(join(tmpdir(), 'kfs-paper-'));
   try {
     copyFileSync(join(paths.root, 'away/paper/passphrase'), join(paper, 'keys'));
     copyFileSync(join(paths.pki, 'restic/passphrase'), join(paper, 'backups'));
-    await household.kfs('lab', 'down', '--erase');
+    await cluster.kfs('lab', 'down', '--erase');
     // The lab's directory now has only its servers, which stand for another house.
     for (const name of readdirSync(paths.root).filter(entry => entry !== 'lab'))
       rmSync(join(paths.root, name), { recursive: true });
-    await household.kfs(
+    await cluster.kfs(
       ...['restore', 'workstation', repository],
       ...[`--passphrase-file=${paper}/keys`, `--backup-passphrase-file=${paper}/backups`],
     );
@@ -78,12 +78,12 @@ export async function loseEverything(household: Household): Promise<void> {
   }
 }
 
-async function restoreEverything(household: Household): Promise<string[]> {
-  await loseEverything(household);
-  await household.kfs('plan', 'add', '2');
-  await household.kfs('lab', 'up', '--closed', '--no-power');
-  const report = await household.steps('restore', 'everything');
-  const quota = await household.lab.kubectl(
+async function restoreEverything(cluster: TestCluster): Promise<string[]> {
+  await loseEverything(cluster);
+  await cluster.kfs('plan', 'add', '2');
+  await cluster.kfs('lab', 'up', '--closed', '--no-power');
+  const report = await cluster.steps('restore', 'everything');
+  const quota = await cluster.lab.kubectl(
     ...[
       'exec',
       'deployment/writer',
@@ -98,18 +98,18 @@ async function restoreEverything(household: Household): Promise<string[]> {
   return [
     ...lacking(report, ...REPORT),
     ...lacking(quota, /"8388608"/),
-    ...(await household.changes('the machine', "etcd's cluster", "Ceph's cluster")),
+    ...(await cluster.changes('the machine', "etcd's cluster", "Ceph's cluster")),
   ];
 }
 
-async function restoreEtcd(household: Household): Promise<string[]> {
-  const { lab } = household;
+async function restoreEtcd(cluster: TestCluster): Promise<string[]> {
+  const { lab } = cluster;
   const refused = await lab.kfs('restore', 'etcd');
-  await household.steps('run', 'restore-etcd-break');
-  await household.steps('restore', 'etcd');
+  await cluster.steps('run', 'restore-etcd-break');
+  await cluster.steps('restore', 'etcd');
   await lab.kubectl('get', 'configmap', 'last-word', '--namespace=book');
   return [
     ...lacking(refused.output, /there is nothing to restore/),
-    ...(await household.changes("etcd's cluster")),
+    ...(await cluster.changes("etcd's cluster")),
   ];
 }

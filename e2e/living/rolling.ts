@@ -3,7 +3,7 @@ import { loadPlan } from '../../runner/plan/load.ts';
 import { powerOn } from '../book/as-root.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import type { Suite } from '../harness/suite.ts';
-import { type Household, lacking, PATIENCE_MS, type Trials, tryInOrder } from './trials.ts';
+import { lacking, PATIENCE_MS, type TestCluster, type Trials, tryInOrder } from './trials.ts';
 import { blockedUpgrade, buildFormer, failTrials, goBack, tryRoot, upgrade, upgradeOs } from './upgrades.ts';
 
 const TRIALS: Trials = {
@@ -34,28 +34,28 @@ export const rollingSuite: Suite = {
   ),
 };
 
-async function replaceDisk(household: Household): Promise<string[]> {
-  await household.steps('run', 'disk-dies');
-  await household.steps('replace', 'disk', 'n3', '--destroy', 'n3');
-  return household.whenWell('health');
+async function replaceDisk(cluster: TestCluster): Promise<string[]> {
+  await cluster.steps('run', 'disk-dies');
+  await cluster.steps('replace', 'disk', 'n3', '--destroy', 'n3');
+  return cluster.whenWell('health');
 }
 
-async function shutDown(household: Household): Promise<string[]> {
-  await household.steps('run', 'shutdown-busy');
-  await household.steps('shutdown');
-  const told = await household.steps('run', 'shutdown-back', '--verbose');
-  return [...lacking(told, /n3 was off after/), ...(await household.whenWell('health'))];
+async function shutDown(cluster: TestCluster): Promise<string[]> {
+  await cluster.steps('run', 'shutdown-busy');
+  await cluster.steps('shutdown');
+  const told = await cluster.steps('run', 'shutdown-back', '--verbose');
+  return [...lacking(told, /n3 was off after/), ...(await cluster.whenWell('health'))];
 }
 
-async function renewExpired(household: Household): Promise<string[]> {
-  const { lab, paths } = household.lab;
+async function renewExpired(cluster: TestCluster): Promise<string[]> {
+  const { lab, paths } = cluster.lab;
   const names = loadPlan(paths.plan).machines.map(({ name }) => name);
-  await household.kfs('shutdown');
+  await cluster.kfs('shutdown');
   for (const name of names) await lab.waitForOff(name, PATIENCE_MS);
-  await household.kfs('lab', 'down');
-  await household.kfs('lab', 'up', '--later', '400');
+  await cluster.kfs('lab', 'down');
+  await cluster.kfs('lab', 'up', '--later', '400');
   await Promise.all(names.map(name => powerOn(lab, paths.sshConfig, name)));
-  const refused = await household.lab.root('kfs-etcdctl endpoint health 2>&1 || true');
-  await household.steps('renew');
-  return [...lacking(refused, /unhealthy cluster/), ...(await household.whenWell('health'))];
+  const refused = await cluster.lab.root('kfs-etcdctl endpoint health 2>&1 || true');
+  await cluster.steps('renew');
+  return [...lacking(refused, /unhealthy cluster/), ...(await cluster.whenWell('health'))];
 }

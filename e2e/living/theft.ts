@@ -3,7 +3,7 @@ import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loseEverything, repositoryOf } from './restored.ts';
-import { type Household, lacking } from './trials.ts';
+import { lacking, type TestCluster } from './trials.ts';
 
 /** The reader's own key would be tried next, so only ssh's log tells which one has opened the machine. */
 const LOGIN = `login() { ssh -F "$KFS_SSH_CONFIG" -v -S none -i "$1" n1 true 2>&1 | grep "Server accepts key: $1"; }`;
@@ -30,25 +30,25 @@ try "Ceph's key" keyring keyring
 try 'the login key' login "$PWD/id_ed25519"
 try 'the passphrase' passphrase pki/restic/passphrase`;
 
-export async function replaceLoginKey(household: Household): Promise<string[]> {
-  await household.shell(
+export async function replaceLoginKey(cluster: TestCluster): Promise<string[]> {
+  await cluster.shell(
     `${LOGIN}\ncp "$KFS_STATE/ssh/id_ed25519" "$KFS_HOME/stolen"; login "$KFS_HOME/stolen"`,
   );
-  await household.steps('replace', 'login-key');
-  await household.shell(`${LOGIN}\nfails login "$KFS_HOME/stolen"; login "$KFS_STATE/ssh/id_ed25519"`);
+  await cluster.steps('replace', 'login-key');
+  await cluster.shell(`${LOGIN}\nfails login "$KFS_HOME/stolen"; login "$KFS_STATE/ssh/id_ed25519"`);
   return [];
 }
 
-export async function replaceAllKeys(household: Household): Promise<string[]> {
+export async function replaceAllKeys(cluster: TestCluster): Promise<string[]> {
   using loot = mkdtempDisposableSync(join(tmpdir(), 'kfs-stolen-'));
-  const asThief = (script: string) => household.shell(`cd '${loot.path}'\n${script}`);
+  const asThief = (script: string) => cluster.shell(`cd '${loot.path}'\n${script}`);
   const before = await asThief(`${STEAL}\n${TRY}`);
   if (before.includes('is refused')) return [before];
-  const old = repositoryOf(household.lab.paths);
-  await household.kfs('backup', 'now');
-  await loseEverything(household);
-  await household.kfs('lab', 'up', '--closed', '--no-power');
-  const { status, output } = await household.attempt('restore', 'everything', '--new-keys');
+  const old = repositoryOf(cluster.lab.paths);
+  await cluster.kfs('backup', 'now');
+  await loseEverything(cluster);
+  await cluster.kfs('lab', 'up', '--closed', '--no-power');
+  const { status, output } = await cluster.attempt('restore', 'everything', '--new-keys');
   const after = await asThief(`${TRY}
 kubectl get secret stored-token -n book -o 'jsonpath={.data.token}' | base64 -d > renewed; token renewed
 digests() { find "$1" -type f -exec sha256sum {} + | cut -c -64 | sort -u; }
@@ -62,7 +62,7 @@ kfs backup check --all`);
       /status 1$/,
     ),
     ...lacking(after, /^(?!.* opens)/s, /have stayed: \[\]/),
-    ...(repositoryOf(household.lab.paths) === old ? ['the repository is the old one'] : []),
-    ...(await household.changes('the machine', "etcd's cluster", "Ceph's cluster")),
+    ...(repositoryOf(cluster.lab.paths) === old ? ['the repository is the old one'] : []),
+    ...(await cluster.changes('the machine', "etcd's cluster", "Ceph's cluster")),
   ];
 }

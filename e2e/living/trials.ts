@@ -15,7 +15,7 @@ const LAST_LINES = 40;
 /** Longer than a kubelet's longest pause before it starts a container again. */
 export const PATIENCE_MS = 8 * 60_000;
 
-export class Household {
+export class TestCluster {
   readonly lab: BookLab;
   readonly signal: AbortSignal;
   readonly #output: string;
@@ -97,16 +97,16 @@ export function succeeded({ status, output }: Ended): string {
 }
 
 /** Each resolves with what is wrong. */
-export type Trials = Record<string, (household: Household) => Promise<string[]>>;
+export type Trials = Record<string, (cluster: TestCluster) => Promise<string[]>>;
 
 /** Up to the first one that fails. */
 export function tryInOrder(trials: Trials, lab: BookLab, context: SuiteContext): Promise<Counts> {
-  const household = new Household(lab, context);
+  const cluster = new TestCluster(lab, context);
   return untilFailure(
     Object.entries(trials).map(
       ([title, trial]) =>
         async () =>
-          oneTest(await holds(title, context.signal, () => trial(household))),
+          oneTest(await holds(title, context.signal, () => trial(cluster))),
     ),
   );
 }

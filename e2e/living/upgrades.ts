@@ -7,36 +7,36 @@ import { loadFormer } from '../../software/former.ts';
 import { asRoot } from '../book/as-root.ts';
 import { shortestWay } from '../book/shortest-way.ts';
 import { putIn } from '../upgraded/mine.ts';
-import { type Household, lacking } from './trials.ts';
+import { lacking, type TestCluster } from './trials.ts';
 
 const MACHINES = ['n1', 'n2', 'n3'];
 const FORMER = Object.fromEntries(loadFormer().map(({ name, version }) => [name, version]));
 
-export async function buildFormer(household: Household): Promise<string[]> {
+export async function buildFormer(cluster: TestCluster): Promise<string[]> {
   const ids = shortestWay(await compileBook(CHECKOUT), 'drill-pauses', MACHINES.length);
-  await household.kfs('lab', 'up', '--closed', '--no-power');
-  await household.kfs('plan', 'add', 'name=n2', 'name=n3,data=system');
-  await household.kfs('lab', 'up', '--closed', '--no-power');
-  appendFileSync(household.lab.paths.plan, `versions: ${JSON.stringify(FORMER)}\n`);
-  await household.kfs('run', ...ids, '--destroy', ...MACHINES);
-  await putIn(household.lab);
-  await household.remember();
-  return running(household, FORMER);
+  await cluster.kfs('lab', 'up', '--closed', '--no-power');
+  await cluster.kfs('plan', 'add', 'name=n2', 'name=n3,data=system');
+  await cluster.kfs('lab', 'up', '--closed', '--no-power');
+  appendFileSync(cluster.lab.paths.plan, `versions: ${JSON.stringify(FORMER)}\n`);
+  await cluster.kfs('run', ...ids, '--destroy', ...MACHINES);
+  await putIn(cluster.lab);
+  await cluster.remember();
+  return running(cluster, FORMER);
 }
 
-export async function blockedUpgrade(household: Household): Promise<string[]> {
-  const { lab } = household;
+export async function blockedUpgrade(cluster: TestCluster): Promise<string[]> {
+  const { lab } = cluster;
   const text = readFileSync(lab.paths.plan, 'utf8');
   writeFileSync(lab.paths.plan, text.replace('"1.36.8"', '"1.38.0"'));
   const skipped = await lab.kfs('upgrade');
   writeFileSync(lab.paths.plan, text.replace(/^versions:.*\n/m, ''));
 
-  await on(household, 'n2', 'systemd-run --unit=sick --wait false || true');
+  await on(cluster, 'n2', 'systemd-run --unit=sick --wait false || true');
   const unwell = await lab.kfs('upgrade');
-  await on(household, 'n2', 'systemctl reset-failed sick');
-  const unchanged = await running(household, FORMER);
+  await on(cluster, 'n2', 'systemctl reset-failed sick');
+  const unchanged = await running(cluster, FORMER);
 
-  await household.kfs('run', 'drill-calm-pauses');
+  await cluster.kfs('run', 'drill-calm-pauses');
   await lab.kubectl(
     'create',
     'poddisruptionbudget',
@@ -45,7 +45,7 @@ export async function blockedUpgrade(household: Household): Promise<string[]> {
     '--selector=app=writer',
     '--min-available=1',
   );
-  const blocked = await household.attempt('upgrade');
+  const blocked = await cluster.attempt('upgrade');
   await lab.kubectl('delete', 'poddisruptionbudget', 'strict', '--namespace=book');
   return [
     ...lacking(skipped.output, /1\.36\.8 → 1\.38\.0 would skip a minor version/),
@@ -56,48 +56,48 @@ export async function blockedUpgrade(household: Household): Promise<string[]> {
   ];
 }
 
-export async function upgrade(household: Household): Promise<string[]> {
-  await household.steps('upgrade', '--verbose');
-  return [...(await running(household, VERSIONS)), ...(await nothingLost(household, 'up'))];
+export async function upgrade(cluster: TestCluster): Promise<string[]> {
+  await cluster.steps('upgrade', '--verbose');
+  return [...(await running(cluster, VERSIONS)), ...(await nothingLost(cluster, 'up'))];
 }
 
-export async function goBack(household: Household): Promise<string[]> {
-  await household.steps('upgrade', '--back');
-  return [...(await running(household, FORMER)), ...(await nothingLost(household, 'back'))];
+export async function goBack(cluster: TestCluster): Promise<string[]> {
+  await cluster.steps('upgrade', '--back');
+  return [...(await running(cluster, FORMER)), ...(await nothingLost(cluster, 'back'))];
 }
 
-export async function tryRoot(household: Household): Promise<string[]> {
-  await household.steps('upgrade', '--os', '--on', 'n3');
-  const upgraded = await rootsOf(household);
-  await household.steps('upgrade', '--os', '--back');
+export async function tryRoot(cluster: TestCluster): Promise<string[]> {
+  await cluster.steps('upgrade', '--os', '--on', 'n3');
+  const upgraded = await rootsOf(cluster);
+  await cluster.steps('upgrade', '--os', '--back');
   return [
     ...lacking(upgraded, /^root root root-b$/),
-    ...lacking(await rootsOf(household), /^root root root$/),
-    ...(await nothingLost(household, 'root')),
+    ...lacking(await rootsOf(cluster), /^root root root$/),
+    ...(await nothingLost(cluster, 'root')),
   ];
 }
 
 /** The last trial with ledgers. */
-export async function upgradeOs(household: Household): Promise<string[]> {
-  await household.steps('upgrade', '--os');
-  const lost = await nothingLost(household, 'os');
-  for (const name of MACHINES) await on(household, name, 'systemctl disable --now kfs-ledger.service');
-  return [...lacking(await rootsOf(household), /^root-b root-b root-b$/), ...lost];
+export async function upgradeOs(cluster: TestCluster): Promise<string[]> {
+  await cluster.steps('upgrade', '--os');
+  const lost = await nothingLost(cluster, 'os');
+  for (const name of MACHINES) await on(cluster, name, 'systemctl disable --now kfs-ledger.service');
+  return [...lacking(await rootsOf(cluster), /^root-b root-b root-b$/), ...lost];
 }
 
-export async function failTrials(household: Household): Promise<string[]> {
-  const before = await rootsOf(household);
-  await household.steps('run', 'upgrade-drill-cut', 'upgrade-drill-sick', 'upgrade-drill-broken');
-  const after = await rootsOf(household);
-  const lost = await nothingLost(household, 'failed');
+export async function failTrials(cluster: TestCluster): Promise<string[]> {
+  const before = await rootsOf(cluster);
+  await cluster.steps('run', 'upgrade-drill-cut', 'upgrade-drill-sick', 'upgrade-drill-broken');
+  const after = await rootsOf(cluster);
+  const lost = await nothingLost(cluster, 'failed');
   return [...(after === before ? [] : [`the roots were ${before}, and are ${after}`]), ...lost];
 }
 
-const on = (household: Household, machine: string, script: string): Promise<string> =>
-  asRoot(household.lab.paths.sshConfig, machine, script);
+const on = (cluster: TestCluster, machine: string, script: string): Promise<string> =>
+  asRoot(cluster.lab.paths.sshConfig, machine, script);
 
-async function rootsOf(household: Household): Promise<string> {
-  const roots = await Promise.all(MACHINES.map(name => on(household, name, 'findmnt -no PARTLABEL /')));
+async function rootsOf(cluster: TestCluster): Promise<string> {
+  const roots = await Promise.all(MACHINES.map(name => on(cluster, name, 'findmnt -no PARTLABEL /')));
   return roots.map(root => root.trim()).join(' ');
 }
 
@@ -108,20 +108,20 @@ const UNITS = {
 };
 
 /** Asks the running processes, not the files. */
-async function running(household: Household, versions: Record<string, string>): Promise<string[]> {
+async function running(cluster: TestCluster, versions: Record<string, string>): Promise<string[]> {
   const wrong: string[] = [];
   for (const machine of MACHINES)
     for (const [component, units] of Object.entries(UNITS))
       for (const unit of units) {
-        const said = await on(household, machine, `/proc/$(systemctl show -P MainPID ${unit})/exe --version`);
+        const said = await on(cluster, machine, `/proc/$(systemctl show -P MainPID ${unit})/exe --version`);
         if (!said.includes(versions[component]!)) wrong.push(`${unit} on ${machine} is ${said.trim()}`);
       }
   return wrong;
 }
 
 /** Also prints the ledgers' pauses since the last call. Their length is a goal, so it decides nothing. */
-async function nothingLost(household: Household, name: string): Promise<string[]> {
-  const wrong = await household.whenWell('run', 'drill-recovered', '--force');
-  process.stdout.write(await household.program('pauses', name, household.lab.paths.sshConfig, ...MACHINES));
+async function nothingLost(cluster: TestCluster, name: string): Promise<string[]> {
+  const wrong = await cluster.whenWell('run', 'drill-recovered', '--force');
+  process.stdout.write(await cluster.program('pauses', name, cluster.lab.paths.sshConfig, ...MACHINES));
   return wrong;
 }

@@ -8,7 +8,7 @@ import { inBookLab } from '../book/book-lab.ts';
 import { joinWithRunner } from '../book/power-on.ts';
 import { shortestWay } from '../book/shortest-way.ts';
 import { failure, type Suite } from '../harness/suite.ts';
-import { type Household, lacking, succeeded, type Trials, tryInOrder } from '../living/trials.ts';
+import { lacking, succeeded, type TestCluster, type Trials, tryInOrder } from '../living/trials.ts';
 import { cacheIsFreed } from './cache.ts';
 import { EDITIONS, type Edition, isHere, unpack } from './edition.ts';
 import { putIn, storeImage } from './mine.ts';
@@ -43,39 +43,39 @@ function trialsOf(edition: Edition, full = false): Trials {
   const before = edition.machines;
   const after = full ? MACHINES.length : before;
   return {
-    'the earlier edition builds its cluster': household => build(edition, household),
+    'the earlier edition builds its cluster': cluster => build(edition, cluster),
     'the upgrade loses nothing, and leaves nothing to upgrade': upgrade,
-    'the new pages run, and lose nothing': household => catchUp(before, after, household),
+    'the new pages run, and lose nothing': cluster => catchUp(before, after, cluster),
     ...(before > 1 && {
       "the script's volume follows its pod to a new node": ({ lab }) => followsToNewNode(lab),
     }),
     ...(after > 1 && {
       'a new machine stores an image': ({ lab }) => storeImage(lab, 'n3', 'other:1').then(() => []),
-      'a second run changes nothing': household => runAgain(after, household),
-      'three machines meet the CIS benchmark': household => passes(household, 'cis'),
+      'a second run changes nothing': cluster => runAgain(after, cluster),
+      'three machines meet the CIS benchmark': cluster => passes(cluster, 'cis'),
       'cached files are freed before the kubelet ends pods for them': ({ lab }) => cacheIsFreed(lab),
     }),
   };
 }
 
-const passes = (household: Household, ...words: string[]): Promise<string[]> =>
-  household.kfs(...words).then(() => []);
+const passes = (cluster: TestCluster, ...words: string[]): Promise<string[]> =>
+  cluster.kfs(...words).then(() => []);
 
-async function runAgain(machines: number, household: Household): Promise<string[]> {
+async function runAgain(machines: number, cluster: TestCluster): Promise<string[]> {
   const ids = (await stepsFor(machines)).filter(id => !OF_THE_CHECKOUT.includes(id));
-  return passes(household, 'run', '--twice', '--keep-going', ...ids);
+  return passes(cluster, 'run', '--twice', '--keep-going', ...ids);
 }
 
 /** The lab is today's, because earlier ones can't be closed. */
-async function build(edition: Edition, household: Household): Promise<string[]> {
-  const { lab } = household;
+async function build(edition: Edition, cluster: TestCluster): Promise<string[]> {
+  const { lab } = cluster;
   const { machines } = edition;
   using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-edition-'));
   const book = folder.path;
   unpack(edition, book);
   const earlier = async (...args: string[]) =>
     succeeded(await (edition.adapt ? lab.kfs('--book', book, ...args) : lab.kfsOf(book, ...args)));
-  const up = () => household.kfs('lab', 'up', '--closed', '--no-power', '--disk', edition.disk);
+  const up = () => cluster.kfs('lab', 'up', '--closed', '--no-power', '--disk', edition.disk);
 
   await up();
   if (machines > 1) {
@@ -93,26 +93,26 @@ async function build(edition: Edition, household: Household): Promise<string[]> 
   );
   await putIn(lab);
   if (machines > 1) await writeToScriptVolume(lab);
-  await household.remember();
+  await cluster.remember();
   return [];
 }
 
-async function upgrade(household: Household): Promise<string[]> {
-  await household.steps('upgrade');
+async function upgrade(cluster: TestCluster): Promise<string[]> {
+  await cluster.steps('upgrade');
   return [
-    ...lacking(await household.kfs('upgrade'), /the programs are up to date/),
-    ...(await household.whenWell('health')),
+    ...lacking(await cluster.kfs('upgrade'), /the programs are up to date/),
+    ...(await cluster.whenWell('health')),
   ];
 }
 
-async function catchUp(before: number, after: number, household: Household): Promise<string[]> {
-  await household.kfs('run', 'one-machine/storage', '--fresh');
+async function catchUp(before: number, after: number, cluster: TestCluster): Promise<string[]> {
+  await cluster.kfs('run', 'one-machine/storage', '--fresh');
   if (after > before) {
-    await household.kfs('plan', 'add', 'name=n2', 'name=n3,data=system');
-    await household.kfs('lab', 'up', '--closed', '--no-power');
-    const { failed } = await joinWithRunner(household.lab.state, MACHINES.slice(before), household.signal);
+    await cluster.kfs('plan', 'add', 'name=n2', 'name=n3,data=system');
+    await cluster.kfs('lab', 'up', '--closed', '--no-power');
+    const { failed } = await joinWithRunner(cluster.lab.state, MACHINES.slice(before), cluster.signal);
     if (failed > 0) return ["the new machines haven't joined"];
   }
-  if (after > 1) await household.kfs('run', '--from', 'scale-nodes', '--to', lastStep(after), '--fresh');
-  return household.changes();
+  if (after > 1) await cluster.kfs('run', '--from', 'scale-nodes', '--to', lastStep(after), '--fresh');
+  return cluster.changes();
 }

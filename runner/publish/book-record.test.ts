@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileBook } from '../book/compile.ts';
 import { bookFolder } from '../book/testing/books.ts';
-import { openDesk } from '../run/testing/desk.ts';
+import { openFixture } from '../run/testing/runner-fixture.ts';
 import { readBookRecord, unrecordedSteps } from './book-record.ts';
 import { buildRecord } from './record-file.ts';
 
@@ -16,16 +16,16 @@ test('a step is unrecorded until its present text and check have passed, unless 
     ];
     return compileBook(bookFolder(t, { 'content/docs/1/1-one.mdx': page.join('\n') }));
   };
-  const desk = await openDesk(t, { manifest: await book('false', 'test -e a') });
-  const record = buildRecord(desk.runner);
-  desk.runner.subscribe(record.event);
+  const fixture = await openFixture(t, { manifest: await book('false', 'test -e a') });
+  const record = buildRecord(fixture.runner);
+  fixture.runner.subscribe(record.event);
   const unrecorded = async (...words: Parameters<typeof book>) =>
     unrecordedSteps(await book(...words), record.end()).length;
-  await desk.run('a');
+  await fixture.run('a');
   assert.equal(await unrecorded('false', 'test -e a'), 1);
-  desk.runner.setManifest(await book('touch a', 'test -e a'));
-  await desk.run('a');
-  await desk.event('run.finished', ({ outcome }) => outcome === 'done');
+  fixture.runner.setManifest(await book('touch a', 'test -e a'));
+  await fixture.run('a');
+  await fixture.event('run.finished', ({ outcome }) => outcome === 'done');
   assert.equal(await unrecorded('touch a', 'test -e a'), 0);
   assert.equal(await unrecorded('touch a b', 'test -e a'), 1);
   assert.equal(await unrecorded('touch a', 'test -f a'), 1);

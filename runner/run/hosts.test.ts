@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { localMachine } from '../machine/local.ts';
 import type { Facts, Machine } from '../machine/machine.ts';
 import { testBook, testPlan } from './testing/book.ts';
-import { openDesk, outputOf, sideMachine, stateDir } from './testing/desk.ts';
+import { openFixture, outputOf, sideMachine, stateDir } from './testing/runner-fixture.ts';
 
 const MAKE = { text: 'echo made >>made\n', check: 'test -e made\n' };
 
@@ -13,12 +13,12 @@ test('variables of the plan are exported, and their values are kept with the run
   const manifest = testBook({
     a: { 'show:env': { on: 'all', text: 'echo "$KFS_MACHINE $KFS_ADDRESS $KFS_DOMAIN"\n' } },
   });
-  const desk = await openDesk(t, { manifest, plan: testPlan(['etcd'], ['node']) });
-  const { run } = await desk.run('env', 'n2');
-  assert.equal(outputOf(desk, run), 'n2 10.0.0.12 test.example\r\n');
-  const { inputs } = await desk.event('run.started');
+  const fixture = await openFixture(t, { manifest, plan: testPlan(['etcd'], ['node']) });
+  const { run } = await fixture.run('env', 'n2');
+  assert.equal(outputOf(fixture, run), 'n2 10.0.0.12 test.example\r\n');
+  const { inputs } = await fixture.event('run.started');
   assert.deepEqual(inputs, { KFS_MACHINE: 'n2', KFS_ADDRESS: '10.0.0.12', KFS_DOMAIN: 'test.example' });
-  assert.equal(desk.runner.environment('env', 'n1').KFS_ADDRESS, '10.0.0.11');
+  assert.equal(fixture.runner.environment('env', 'n1').KFS_ADDRESS, '10.0.0.11');
 });
 
 test('what another plan would make stale can be asked before it is there', async t => {
@@ -26,16 +26,16 @@ test('what another plan would make stale can be asked before it is there', async
     a: { 'step:env': { on: 'all', text: 'echo $KFS_DOMAIN >made\n', check: 'test -e made\n' } },
   });
   const plan = testPlan(['etcd'], ['node']);
-  const desk = await openDesk(t, { manifest, plan });
-  await desk.run('env', 'n1');
+  const fixture = await openFixture(t, { manifest, plan });
+  await fixture.run('env', 'n1');
   const other = { ...plan, domain: 'other.example' };
   assert.deepEqual(
-    desk.runner.staleUnder(other).map(({ subject }) => subject),
+    fixture.runner.staleUnder(other).map(({ subject }) => subject),
     ['n1'],
   );
-  assert.equal(desk.status('env', 'n1'), 'done');
-  desk.runner.setPlan(other);
-  assert.equal(desk.status('env', 'n1'), 'stale');
+  assert.equal(fixture.status('env', 'n1'), 'done');
+  fixture.runner.setPlan(other);
+  assert.equal(fixture.status('env', 'n1'), 'stale');
 });
 
 test('a second step on a busy machine is refused with the name of the first', async t => {
@@ -43,29 +43,29 @@ test('a second step on a busy machine is refused with the name of the first', as
     a: { 'show:slow': { text: 'echo begun\nsleep 30\n' } },
     b: { 'show:other': {} },
   });
-  const desk = await openDesk(t, { manifest });
-  const running = desk.run('slow');
-  const { run } = await desk.event('run.output');
-  const refused = await desk.run('other');
+  const fixture = await openFixture(t, { manifest });
+  const running = fixture.run('slow');
+  const { run } = await fixture.event('run.output');
+  const refused = await fixture.run('other');
   assert.deepEqual([refused.outcome, refused.code], ['refused', 'machine-locked']);
   assert.match(refused.reason, /`slow`/);
-  assert.match((await desk.run('slow')).reason, /running/);
-  await desk.runner.stop(run, true);
+  assert.match((await fixture.run('slow')).reason, /running/);
+  await fixture.runner.stop(run, true);
   await running;
-  assert.equal((await desk.run('other')).outcome, 'done');
+  assert.equal((await fixture.run('other')).outcome, 'done');
 });
 
 test('a machine on which another runner works is refused, and who that is is said', async t => {
   const manifest = testBook({ a: { 'show:it': {} } });
-  const desk = await openDesk(t, { manifest });
-  const other = localMachine('workstation', { spool: desk.paths.jobs, workdir: desk.paths.work });
+  const fixture = await openFixture(t, { manifest });
+  const other = localMachine('workstation', { spool: fixture.paths.jobs, workdir: fixture.paths.work });
   const lock = await other.lock('someone else');
-  const refused = await desk.run('it');
+  const refused = await fixture.run('it');
   assert.deepEqual([refused.outcome, refused.code], ['refused', 'machine-locked']);
   assert.match(refused.reason, /someone else/);
   await lock.release();
   await other.close();
-  assert.equal((await desk.run('it')).outcome, 'done');
+  assert.equal((await fixture.run('it')).outcome, 'done');
 });
 
 /** A real machine that says of itself what the test wants: no boot can be had here. */
@@ -87,18 +87,18 @@ test('what a step of the workstation has written on its machine is flushed there
   const flushed: string[] = [];
   const n1 = Object.assign(sideMachine(paths, 'n1'), {
     capture: async (script: string) => {
-      const checks = desk.events.filter(({ type }) => type === 'run.checked').length;
+      const checks = fixture.events.filter(({ type }) => type === 'run.checked').length;
       flushed.push(`${script} after ${checks} checks`);
       return { status: 0, output: '', timedOut: false };
     },
   });
-  const desk = await openDesk(t, {
+  const fixture = await openFixture(t, {
     manifest: testBook({ a: { 'step:key': step } }),
     paths,
     plan: testPlan(['etcd']),
     machines: name => (name === 'n1' ? n1 : null),
   });
-  assert.equal((await desk.run('key', 'n1', { mode: 'force' })).outcome, 'done');
+  assert.equal((await fixture.run('key', 'n1', { mode: 'force' })).outcome, 'done');
   assert.deepEqual(flushed, ['sync --file-system / after 0 checks']);
 });
 
@@ -108,15 +108,15 @@ test('a step that reboots waits for another boot id before its check', async t =
   const manifest = testBook({ a: { 'step:reboot': { on: 'first', text, check: 'true\n', reboots: true } } });
   let asked = 0;
   const n1 = machineWith(sideMachine(paths, 'n1'), () => (asked++ > 2 ? { bootId: 'the-next-boot' } : {}));
-  const desk = await openDesk(t, {
+  const fixture = await openFixture(t, {
     manifest,
     paths,
     plan: testPlan(['etcd']),
     machines: name => (name === 'n1' ? n1 : null),
   });
-  const result = await desk.run('reboot', 'n1', { mode: 'force' });
+  const result = await fixture.run('reboot', 'n1', { mode: 'force' });
   assert.equal(result.outcome, 'done', result.reason);
-  const rebooting = desk.events.filter(event => event.type === 'run.rebooting');
+  const rebooting = fixture.events.filter(event => event.type === 'run.rebooting');
   assert.equal(rebooting.length, 2);
   assert.equal(rebooting[1]?.to, 'the-next-boot');
   assert.ok(asked > 2);
@@ -126,8 +126,8 @@ test('a machine that does not come back in time is said to have timed out', asyn
   const manifest = testBook({
     a: { 'step:reboot': { on: 'first', text: 'true\n', check: 'true\n', reboots: true, timeoutMs: 1500 } },
   });
-  const desk = await openDesk(t, { manifest, plan: testPlan(['etcd']) });
-  const result = await desk.run('reboot', 'n1', { mode: 'force' });
+  const fixture = await openFixture(t, { manifest, plan: testPlan(['etcd']) });
+  const result = await fixture.run('reboot', 'n1', { mode: 'force' });
   assert.deepEqual([result.outcome, result.reason], ['timeout', "n1 didn't come back within 1.5 s"]);
 });
 
@@ -140,17 +140,17 @@ test('a machine with another machine-id starts over, and the others do not', asy
     const machine = sideMachine(paths, name);
     return name === 'n1' ? machineWith(machine, () => ({ machineId: id })) : machine;
   };
-  const desk = await openDesk(t, { manifest, paths, plan: testPlan(['etcd'], ['node']), machines });
-  await desk.run('make', 'n1');
-  await desk.run('make', 'n2');
+  const fixture = await openFixture(t, { manifest, paths, plan: testPlan(['etcd'], ['node']), machines });
+  await fixture.run('make', 'n1');
+  await fixture.run('make', 'n2');
   id = 'second';
-  await desk.run('make', 'n1', { mode: 'check', digest: manifest.steps[0]!.digest });
-  assert.equal(desk.status('make', 'n2'), 'done');
-  const [before, after] = desk.events.filter(
+  await fixture.run('make', 'n1', { mode: 'check', digest: manifest.steps[0]!.digest });
+  assert.equal(fixture.status('make', 'n2'), 'done');
+  const [before, after] = fixture.events.filter(
     event => event.type === 'machine.seen' && event.machine === 'n1',
   );
   assert.ok(before && after);
-  const starts = desk.events.flatMap(event =>
+  const starts = fixture.events.flatMap(event =>
     event.type === 'run.started' && event.subject === 'n1' ? [event.identity] : [],
   );
   assert.deepEqual(starts, ['first', 'second']);
@@ -160,25 +160,25 @@ test('a step for a person waits, is done when he says so, and the check decides'
   const manifest = testBook({
     a: { 'step:plug': { handsMs: 60_000, text: '# plug it in\n', check: 'test -e plugged\n' } },
   });
-  const desk = await openDesk(t, { manifest });
-  const running = desk.run('plug');
-  const { run } = await desk.event('run.hands');
-  assert.equal(desk.status('plug'), 'hands');
-  writeFileSync(join(desk.paths.work, 'plugged'), '');
-  desk.runner.handsDone(run);
+  const fixture = await openFixture(t, { manifest });
+  const running = fixture.run('plug');
+  const { run } = await fixture.event('run.hands');
+  assert.equal(fixture.status('plug'), 'hands');
+  writeFileSync(join(fixture.paths.work, 'plugged'), '');
+  fixture.runner.handsDone(run);
   assert.equal((await running).outcome, 'done');
-  const done = await desk.event('run.hands', ({ state }) => state === 'done');
+  const done = await fixture.event('run.hands', ({ state }) => state === 'done');
   assert.equal(done.by, 'reader');
-  assert.throws(() => desk.runner.handsDone(run), { code: 'refused' });
+  assert.throws(() => fixture.runner.handsDone(run), { code: 'refused' });
 });
 
 test('a person who says done too early is contradicted by the check', async t => {
   const manifest = testBook({
     a: { 'step:plug': { handsMs: 60_000, check: 'test -e plugged\n', settleMs: 200 } },
   });
-  const desk = await openDesk(t, { manifest });
-  const running = desk.run('plug');
-  desk.runner.handsDone((await desk.event('run.hands')).run);
+  const fixture = await openFixture(t, { manifest });
+  const running = fixture.run('plug');
+  fixture.runner.handsDone((await fixture.event('run.hands')).run);
   assert.equal((await running).outcome, 'check-failed');
 });
 
@@ -189,18 +189,18 @@ test('a power driver does what a person would, and is named in the record', asyn
     name: 'lab',
     perform: async () => writeFileSync(join(paths.root, 'side', 'n1', 'on'), ''),
   });
-  const desk = await openDesk(t, { manifest, paths, plan: testPlan(['etcd']), power });
-  assert.equal((await desk.run('power', 'n1')).outcome, 'done');
-  assert.equal((await desk.event('run.hands', ({ state }) => state === 'done')).by, 'lab');
+  const fixture = await openFixture(t, { manifest, paths, plan: testPlan(['etcd']), power });
+  assert.equal((await fixture.run('power', 'n1')).outcome, 'done');
+  assert.equal((await fixture.event('run.hands', ({ state }) => state === 'done')).by, 'lab');
 });
 
 test('a power driver that cannot is a failure with its reason', async t => {
   const manifest = testBook({ a: { 'step:power': { on: 'first', handsMs: 1, check: 'false\n' } } });
   const perform = () => Promise.reject(new Error('no such socket'));
-  const desk = await openDesk(t, {
+  const fixture = await openFixture(t, {
     manifest,
     plan: testPlan(['etcd']),
     power: () => ({ name: 'lab', perform }),
   });
-  assert.match((await desk.run('power', 'n1')).reason, /lab.*no such socket/);
+  assert.match((await fixture.run('power', 'n1')).reason, /lab.*no such socket/);
 });

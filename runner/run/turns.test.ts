@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { SeriesOptions } from './runner.ts';
 import { type StepWords, testBook, testPlan, type Words } from './testing/book.ts';
-import { openDesk, stateDir } from './testing/desk.ts';
+import { openFixture, stateDir } from './testing/runner-fixture.ts';
 
 const WELL = 'test ! -e ../../sick-$KFS_MACHINE\n';
 const logs = (word: string, more = '', words: StepWords = {}): StepWords => ({
@@ -20,20 +20,21 @@ const RESTART = logs('restart', 'rm -f ../../sick-$KFS_MACHINE', { restarts: ['d
 async function cluster(t: TestContext, words: Words) {
   const book = testBook({ a: words });
   const manifest = { ...book, health: [{ services: ['db'], text: WELL, place: book.steps[0]!.place }] };
-  const desk = await openDesk(t, {
+  const fixture = await openFixture(t, {
     manifest,
     paths: stateDir(t),
     plan: testPlan(['etcd'], ['etcd'], ['etcd']),
   });
-  const touch = (name: string) => writeFileSync(join(desk.paths.root, name), '');
+  const touch = (name: string) => writeFileSync(join(fixture.paths.root, name), '');
   touch('log');
   return {
-    desk,
+    fixture,
     touch,
-    series: (mode: SeriesOptions['mode'] = 'run') => desk.runner.series({ what: [] }, { by: 'test', mode }),
+    series: (mode: SeriesOptions['mode'] = 'run') =>
+      fixture.runner.series({ what: [] }, { by: 'test', mode }),
     /** What has run since the last call. */
     log() {
-      const lines = readFileSync(join(desk.paths.root, 'log'), 'utf8').split('\n').filter(Boolean);
+      const lines = readFileSync(join(fixture.paths.root, 'log'), 'utf8').split('\n').filter(Boolean);
       touch('log');
       return lines;
     },
@@ -41,24 +42,24 @@ async function cluster(t: TestContext, words: Words) {
 }
 
 test('a machine does all steps of a turn before the next one, also with single requests', async t => {
-  const { desk, series, log } = await cluster(t, {
+  const { fixture, series, log } = await cluster(t, {
     'gate:well': { on: 'all', turn: 'db', text: WELL },
     'step:drain': logs('drain'),
     'step:start': logs('start'),
   });
-  await desk.run('drain', 'n2');
-  assert.match((await desk.run('drain', 'n1')).reason, /n2 hasn't finished its turn/);
+  await fixture.run('drain', 'n2');
+  assert.match((await fixture.run('drain', 'n1')).reason, /n2 hasn't finished its turn/);
   await series();
   assert.deepEqual(log(), ['drain n2', 'start n2', 'drain n1', 'start n1', 'drain n3', 'start n3']);
 });
 
 test('while one machine has the turn, another is refused, and waits for it after a restart of the runner', async t => {
   const slow = logs('down', 'until test -e ../../go; do sleep 0.05; done; echo up $KFS_MACHINE >>../../log');
-  const { desk, touch, log } = await cluster(t, { 'step:slow': slow });
-  void desk.run('slow', 'n1');
-  await desk.event('run.shipped');
-  assert.match((await desk.run('slow', 'n2')).reason, /take turns, and n1 is running `slow`/);
-  const second = (await desk.reopen()).run('slow', 'n2');
+  const { fixture, touch, log } = await cluster(t, { 'step:slow': slow });
+  void fixture.run('slow', 'n1');
+  await fixture.event('run.shipped');
+  assert.match((await fixture.run('slow', 'n2')).reason, /take turns, and n1 is running `slow`/);
+  const second = (await fixture.reopen()).run('slow', 'n2');
   touch('go');
   assert.equal((await second).outcome, 'done');
   assert.deepEqual(log(), ['down n1', 'up n1', 'down n2', 'up n2']);
@@ -77,24 +78,31 @@ test('a first installation runs side by side, although a machine is unwell', asy
 });
 
 test('no well machine restarts while another is unwell, and the unwell ones are repaired first', async t => {
-  const { desk, series, touch, log } = await cluster(t, { 'step:restart': RESTART });
+  const { fixture, series, touch, log } = await cluster(t, { 'step:restart': RESTART });
   await series();
   log();
   touch('sick-n2');
   touch('sick-n3');
-  const refused = await desk.run('restart', 'n1', { mode: 'force' });
+  const refused = await fixture.run('restart', 'n1', { mode: 'force' });
   assert.equal(refused.code, 'machine-unwell');
   assert.match(refused.reason, /n2 is unwell \(db: exit status 1.*repair n2 first/);
-  assert.equal((await desk.run('restart', 'n1')).outcome, 'proven', 'a step that need not run needs no turn');
+  assert.equal(
+    (await fixture.run('restart', 'n1')).outcome,
+    'proven',
+    'a step that need not run needs no turn',
+  );
   await series('force');
   assert.deepEqual(log(), ['restart n2', 'restart n3', 'restart n1']);
 });
 
 test('a member that has lost its disk counts as unwell', async t => {
-  const { desk, series } = await cluster(t, { 'step:restart': RESTART });
+  const { fixture, series } = await cluster(t, { 'step:restart': RESTART });
   await series();
-  await desk.runner.forget(['n3']);
-  assert.match((await desk.run('restart', 'n1', { mode: 'force' })).reason, /n3 is unwell.*installed again/);
+  await fixture.runner.forget(['n3']);
+  assert.match(
+    (await fixture.run('restart', 'n1', { mode: 'force' })).reason,
+    /n3 is unwell.*installed again/,
+  );
 });
 
 test('a machine that is unwell after its turn ends the turn', async t => {
@@ -107,9 +115,9 @@ test('a machine that is unwell after its turn ends the turn', async t => {
 });
 
 test("without a health test, the step's own check tells whether the others are well", async t => {
-  const { desk, series } = await cluster(t, { 'step:start': logs('start') });
+  const { fixture, series } = await cluster(t, { 'step:start': logs('start') });
   await series();
-  rmSync(join(desk.paths.root, 'side', 'n2', 'start'));
-  assert.equal((await desk.run('start', 'n3', { mode: 'force' })).code, 'machine-unwell');
-  assert.equal((await desk.run('start', 'n2')).outcome, 'done');
+  rmSync(join(fixture.paths.root, 'side', 'n2', 'start'));
+  assert.equal((await fixture.run('start', 'n3', { mode: 'force' })).code, 'machine-unwell');
+  assert.equal((await fixture.run('start', 'n2')).outcome, 'done');
 });

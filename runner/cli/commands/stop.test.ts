@@ -8,7 +8,7 @@ import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { bookFolder, step } from '../../book/testing/books.ts';
 import { testBook } from '../../run/testing/book.ts';
-import { openDesk } from '../../run/testing/desk.ts';
+import { openFixture } from '../../run/testing/runner-fixture.ts';
 import { CHECKOUT } from '../../state.ts';
 
 const GONE = { page: 'part/second-page', text: 'sleep 300\n', check: 'false\n' };
@@ -21,12 +21,12 @@ test('a name that is neither running nor known is refused; what runs is known wi
   const book = bookFolder(t, {
     'content/docs/1/1-one.mdx': `---\ntitle: One\n---\n\n## Do it\n\n${step('note', 'true', 'on="workstation"')}`,
   });
-  const desk = await openDesk(t, { manifest: running });
+  const fixture = await openFixture(t, { manifest: running });
   const kfs = async (...words: string[]) => {
     const argv = [
       join(CHECKOUT, 'runner', 'cli', 'main.ts'),
       '--state',
-      desk.paths.root,
+      fixture.paths.root,
       '--book',
       book,
       'stop',
@@ -36,8 +36,8 @@ test('a name that is neither running nor known is refused; what runs is known wi
     const [status] = await once(child, 'close');
     return { status, said: (await said).join('') };
   };
-  const ended = desk.run('gone');
-  await desk.event('run.shipped');
+  const ended = fixture.run('gone');
+  await fixture.event('run.shipped');
 
   const typo = await kfs('nte');
   assert.deepEqual(
@@ -47,7 +47,7 @@ test('a name that is neither running nor known is refused; what runs is known wi
   );
   const machine = await kfs('--on', 'worksation');
   assert.deepEqual([machine.status, /no machine worksation/.test(machine.said)], [2, true], machine.said);
-  assert.equal(desk.status('gone'), 'running');
+  assert.equal(fixture.status('gone'), 'running');
 
   const other = await kfs('note', '--on', 'workstation');
   assert.deepEqual([other.status, /Running now: gone/.test(other.said)], [0, true], other.said);

@@ -8,7 +8,7 @@ import { machinesOf } from '../../install/machines.ts';
 import { Requests } from '../../install/requests.ts';
 import type { Facts, Machine } from '../../machine/machine.ts';
 import { type StepWords, testBook, testPlan } from '../../run/testing/book.ts';
-import { linesOf, openDesk, sideMachine, stateDir } from '../../run/testing/desk.ts';
+import { linesOf, openFixture, sideMachine, stateDir } from '../../run/testing/runner-fixture.ts';
 import { forgetCaughtUp } from './absent.ts';
 import { makeConfigs } from './configs.ts';
 import { Newcomers } from './newcomers.ts';
@@ -51,8 +51,8 @@ async function installed(t: TestContext) {
     const facts = machine.facts.bind(machine);
     return Object.assign(machine, { facts: async () => ({ ...(await facts()), machineId: disks[name]! }) });
   };
-  const desk = await openDesk(t, { manifest: book(), plan: testPlan(['node']), paths, machines });
-  const { runner } = desk;
+  const fixture = await openFixture(t, { manifest: book(), plan: testPlan(['node']), paths, machines });
+  const { runner } = fixture;
   await runner.series({ what: [] }, { by: 'test', mode: 'run', destroy: ['n1'] });
   rmSync(join(paths.work, 'log'));
   runner.setPlan(PLAN);
@@ -94,7 +94,7 @@ async function installed(t: TestContext) {
   };
   const stuck = () => stuckMachines(paths, PLAN);
   return {
-    desk,
+    fixture,
     runner,
     paths,
     disks,
@@ -107,7 +107,7 @@ async function installed(t: TestContext) {
     fail,
     mend,
     stuck,
-    log: () => linesOf(desk, 'log'),
+    log: () => linesOf(fixture, 'log'),
   };
 }
 
@@ -231,20 +231,20 @@ test('a machine that is off holds up no new one, and stays noted until it has ca
 
 for (const how of ['the reader has run its steps', 'it was installed anew'])
   test(`a machine has nothing to catch up on if ${how}`, async t => {
-    const { desk, runner, erasable, waiting, look } = await joinedWithout(t);
-    await (how.includes('reader') ? desk.run('list', 'n1') : runner.forget(['n1']));
+    const { fixture, runner, erasable, waiting, look } = await joinedWithout(t);
+    await (how.includes('reader') ? fixture.run('list', 'n1') : runner.forget(['n1']));
     await look();
     assert.deepEqual([erasable.length, await waiting()], [1, NOBODY]);
   });
 
 test("a run of the reader's own takes its steps off the list, and a run of another book doesn't", async t => {
-  const { desk, runner, paths, waiting } = await joinedWithout(t);
+  const { fixture, runner, paths, waiting } = await joinedWithout(t);
   for (const manifest of [testBook({ a: { 'show:other': {} } }), book()]) {
     runner.setManifest(manifest);
     await forgetCaughtUp(runner, paths);
   }
   assert.deepEqual((await waiting()).behind, ['n1']);
-  await desk.run('list', 'n1');
+  await fixture.run('list', 'n1');
   await forgetCaughtUp(runner, paths);
   assert.deepEqual(await waiting(), NOBODY);
 });

@@ -10,8 +10,8 @@ import { Absent } from './absent.ts';
 import type { Reach } from './answering.ts';
 import { Arrivals } from './arrivals.ts';
 import { makeConfigs } from './configs.ts';
+import { duplicateRequest } from './duplicate-request.ts';
 import { Postponed } from './postponed.ts';
-import { rivalOf } from './rivals.ts';
 import { Setbacks } from './setbacks.ts';
 import { type Waiting, waitingMachines } from './waiting.ts';
 
@@ -152,24 +152,24 @@ export class Newcomers {
     const { installed } = await waitingMachines(paths, runner.plan());
     const absent = [...off, ...installed.filter(name => !names.includes(name))];
     const halt = new AbortController();
-    let rival: Obstacle | undefined;
-    const lookForRival = async () => {
-      rival ??= await rivalOf(paths.install, names);
-      if (rival) halt.abort();
+    let duplicate: Obstacle | undefined;
+    const lookForDuplicate = async () => {
+      duplicate ??= await duplicateRequest(paths.install, names);
+      if (duplicate) halt.abort();
     };
     const round = async (cells: CellRef[]): Promise<Round> => {
-      await lookForRival();
-      if (rival) return { results: [], stopped: true };
+      await lookForDuplicate();
+      if (duplicate) return { results: [], stopped: true };
       return run(runner, { what: [], cells }, title, { destroy: names, signal: halt.signal });
     };
     // The real machine may ask minutes after the stranger, so each step is followed by another look.
     const unsubscribe = runner.subscribe(({ type }) =>
-      type === 'run.finished' ? lookForRival() : undefined,
+      type === 'run.finished' ? lookForDuplicate() : undefined,
     );
     const obstacle = await inRounds(runner, () => runner.joining(names, absent), round, absent).finally(
       unsubscribe,
     );
-    return rival ?? obstacle;
+    return duplicate ?? obstacle;
   }
 }
 

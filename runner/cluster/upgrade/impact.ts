@@ -20,8 +20,8 @@ export function impactText(
     const subjects = stale.filter(cell => cell.step === step.id).map(({ subject }) => subject);
     return step.kind === 'step' && subjects.length > 0 ? [{ step, subjects }] : [];
   });
-  const spared = changed.filter(({ step }) => step.destroys !== undefined && !destroysAgain(step.id));
-  const again = changed.filter(one => !spared.includes(one));
+  const kept = changed.filter(({ step }) => step.destroys !== undefined && !destroysAgain(step.id));
+  const again = changed.filter(one => !kept.includes(one));
   if (again.length === 0) return '';
   const ids = again.map(({ step }) => step.id);
   const more = ids.length > SHOWN ? `, and ${ids.length - SHOWN} more (kfs status --reasons)` : '';
@@ -35,7 +35,7 @@ export function impactText(
     `  ${ids.slice(0, SHOWN).join(', ')}${more}`,
     ...(interrupted.size > 0 ? ['Each of these services restarts, and is away for some seconds:'] : []),
     ...[...interrupted].map(([subject, services]) => `  ${subject}: ${[...services].join(', ')}`),
-    ...spared.map(
+    ...kept.map(
       ({ step }) => `Your data stays: ${step.id} has changed too, but it doesn't erase anything again.`,
     ),
     '',

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { testBook, testPlan } from '../testing/book.ts';
-import { openDesk, sideMachine, stateDir } from '../testing/desk.ts';
+import { openFixture, sideMachine, stateDir } from '../testing/runner-fixture.ts';
 
 async function breakHall(t: TestContext, isWell: string, settleMs: number) {
   const name = 'hall';
@@ -26,8 +26,8 @@ async function breakHall(t: TestContext, isWell: string, settleMs: number) {
   plan.machines[0]!.power = 'lab';
   const paths = stateDir(t);
   const machines = (host: string) => (host === 'workstation' ? null : sideMachine(paths, host));
-  const desk = await openDesk(t, { manifest, plan, paths, machines });
-  const { outcome, reason } = await desk.run('dark', 'n1');
+  const fixture = await openFixture(t, { manifest, plan, paths, machines });
+  const { outcome, reason } = await fixture.run('dark', 'n1');
   return { outcome, reason, broken: existsSync(join(paths.root, 'side/n1/off')) };
 }
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { KfsError } from '../../../base/errors.ts';
 import { testBook, testPlan } from '../testing/book.ts';
-import { openDesk, sideMachine, stateDir } from '../testing/desk.ts';
+import { openFixture, sideMachine, stateDir } from '../testing/runner-fixture.ts';
 
 const book = (more = '') =>
   testBook({
@@ -28,33 +28,38 @@ async function cluster(t: TestContext) {
     };
     return Object.assign(machine, { facts });
   };
-  const desk = await openDesk(t, { manifest: book(), plan: testPlan(['etcd'], ['etcd']), paths, machines });
-  const results = await desk.runner.series({ what: [] }, { by: 'test', mode: 'run' });
+  const fixture = await openFixture(t, {
+    manifest: book(),
+    plan: testPlan(['etcd'], ['etcd']),
+    paths,
+    machines,
+  });
+  const results = await fixture.runner.series({ what: [] }, { by: 'test', mode: 'run' });
   assert.deepEqual(new Set(results.map(({ outcome }) => outcome)), new Set(['done']));
   disks.n2 = undefined;
-  return { desk, disks, data: join(paths.root, 'side', 'n1', 'data') };
+  return { fixture, disks, data: join(paths.root, 'side', 'n1', 'data') };
 }
 
 test('a replaced first machine founds nothing while a member is off, but may join or start over', async t => {
-  const { desk, disks, data } = await cluster(t);
+  const { fixture, disks, data } = await cluster(t);
   disks.n1 = 'blank';
   rmSync(data);
   for (const mode of ['run', 'force'] as const) {
-    const { outcome, reason } = await desk.run('found', 'n1', { mode });
+    const { outcome, reason } = await fixture.run('found', 'n1', { mode });
     assert.equal(outcome, 'refused');
     assert.match(reason, /^db already has a cluster on n2, so n1 must not found a second one/);
   }
   assert.ok(!existsSync(data));
   writeFileSync(data, '');
-  assert.equal((await desk.run('found', 'n1')).outcome, 'proven', 'it has joined');
+  assert.equal((await fixture.run('found', 'n1')).outcome, 'proven', 'it has joined');
   rmSync(data);
-  assert.equal((await desk.run('found', 'n1')).outcome, 'refused', 'it has lost its data');
+  assert.equal((await fixture.run('found', 'n1')).outcome, 'refused', 'it has lost its data');
   disks.n2 = 'blank too';
-  assert.equal((await desk.run('found', 'n1')).outcome, 'done', 'all machines start over');
+  assert.equal((await fixture.run('found', 'n1')).outcome, 'done', 'all machines start over');
 });
 
 test("a new edition's step still runs on the founder", async t => {
-  const { desk } = await cluster(t);
-  desk.runner.setManifest(book('true\n'));
-  assert.equal((await desk.run('found', 'n1')).outcome, 'done');
+  const { fixture } = await cluster(t);
+  fixture.runner.setManifest(book('true\n'));
+  assert.equal((await fixture.run('found', 'n1')).outcome, 'done');
 });

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { KfsError } from '../../../base/errors.ts';
 import { testBook, testPlan } from '../testing/book.ts';
-import { openDesk } from '../testing/desk.ts';
+import { openFixture } from '../testing/runner-fixture.ts';
 
 const manifest = testBook({
   a: {
@@ -18,18 +18,18 @@ test('what a driver could not do is the reason, with what to do about it', async
     next: 'kfs lab console n1',
   });
   const power = () => ({ name: 'lab', perform: () => Promise.reject(silent) });
-  const desk = await openDesk(t, { manifest, plan: testPlan(['etcd']), power });
-  const { outcome, reason } = await desk.run('install', 'n1');
+  const fixture = await openFixture(t, { manifest, plan: testPlan(['etcd']), power });
+  const { outcome, reason } = await fixture.run('install', 'n1');
   assert.equal(outcome, 'failed');
   assert.equal(reason, "the lab couldn't do this: n1 didn't answer ssh within 300 s (kfs lab console n1)");
 });
 
 test('what a driver says it has done is believed no more than a person: the check decides', async t => {
   const power = () => ({ name: 'lab', perform: () => Promise.resolve() });
-  const desk = await openDesk(t, { manifest, plan: testPlan(['etcd']), power });
-  const { outcome } = await desk.run('install', 'n1');
+  const fixture = await openFixture(t, { manifest, plan: testPlan(['etcd']), power });
+  const { outcome } = await fixture.run('install', 'n1');
   assert.equal(outcome, 'check-failed');
-  const done = await desk.event('run.hands', event => event.state === 'done');
+  const done = await fixture.event('run.hands', event => event.state === 'done');
   assert.equal(done.state === 'done' && done.by, 'lab');
 });
 
@@ -41,28 +41,28 @@ const STICK = testBook({
 });
 
 test('what a person does is seen by its check; a check that held before says nothing while somebody can', async t => {
-  const desk = await openDesk(t, { manifest: STICK });
-  const running = desk.run('stick');
-  await desk.event('run.hands');
-  const stick = join(desk.paths.work, 'stick');
+  const fixture = await openFixture(t, { manifest: STICK });
+  const running = fixture.run('stick');
+  await fixture.event('run.hands');
+  const stick = join(fixture.paths.work, 'stick');
   const looks = setTimeout(() => writeFileSync(stick, ''), 1500);
   assert.equal((await running).outcome, 'done');
   clearTimeout(looks);
-  const done = await desk.event('run.hands', event => event.state === 'done');
+  const done = await fixture.event('run.hands', event => event.state === 'done');
   assert.equal(done.by, 'its check');
-  const again = desk.run('stick', 'workstation', { mode: 'force' });
+  const again = fixture.run('stick', 'workstation', { mode: 'force' });
   await sleep(2500);
-  assert.equal(desk.status('stick'), 'hands');
-  desk.runner.handsDone(desk.runner.cell('stick', 'workstation')!.run!);
+  assert.equal(fixture.status('stick'), 'hands');
+  fixture.runner.handsDone(fixture.runner.cell('stick', 'workstation')!.run!);
   assert.equal((await again).outcome, 'done');
-  assert.equal((await desk.run('stick', 'workstation', { unattended: true })).outcome, 'done');
+  assert.equal((await fixture.run('stick', 'workstation', { unattended: true })).outcome, 'done');
 });
 
 test('in a terminal, what an earlier runner left waiting for a person holds up no other step', async t => {
-  const desk = await openDesk(t, { manifest: STICK });
-  void desk.run('stick');
-  await desk.event('run.hands');
-  const next = await desk.reopen();
+  const fixture = await openFixture(t, { manifest: STICK });
+  void fixture.run('stick');
+  await fixture.event('run.hands');
+  const next = await fixture.reopen();
   const results = await next.runner.series({ what: ['other'] }, { by: 'cli', mode: 'run' });
   assert.deepEqual(
     results.map(({ outcome }) => outcome),

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { SeriesOptions } from '../runner.ts';
 import { testBook, testPlan } from '../testing/book.ts';
-import { linesOf, openDesk } from '../testing/desk.ts';
+import { linesOf, openFixture } from '../testing/runner-fixture.ts';
 
 const turns = (text: string) =>
   testBook({
@@ -17,24 +17,24 @@ const PLAN = testPlan(['etcd'], ['etcd'], ['etcd']);
 const RUN: SeriesOptions = { by: 'test', mode: 'run' };
 
 test('no machine begins before the one before it is done', async t => {
-  const desk = await openDesk(t, { manifest: turns(SLOWLY), plan: PLAN });
-  const results = await desk.runner.series({ what: ['restart'] }, RUN);
+  const fixture = await openFixture(t, { manifest: turns(SLOWLY), plan: PLAN });
+  const results = await fixture.runner.series({ what: ['restart'] }, RUN);
   assert.deepEqual(
     results.map(({ outcome }) => outcome),
     ['done', 'done', 'done'],
   );
-  assert.deepEqual(linesOf(desk, 'log'), ['down n1', 'up n1', 'down n2', 'up n2', 'down n3', 'up n3']);
+  assert.deepEqual(linesOf(fixture, 'log'), ['down n1', 'up n1', 'down n2', 'up n2', 'down n3', 'up n3']);
 });
 
 test('when it fails on one machine, it leaves the next ones alone, and says so', async t => {
-  const desk = await openDesk(t, { manifest: turns(`${SLOWLY}test $KFS_MACHINE = n1\n`), plan: PLAN });
-  const results = await desk.runner.series({ what: [] }, RUN);
+  const fixture = await openFixture(t, { manifest: turns(`${SLOWLY}test $KFS_MACHINE = n1\n`), plan: PLAN });
+  const results = await fixture.runner.series({ what: [] }, RUN);
   assert.deepEqual(
     results.map(({ step, subject, outcome }) => `${step} ${subject} ${outcome}`),
     ['restart n1 done', 'restart n2 failed', 'restart n3 refused', 'after n1 done'],
   );
   assert.match(results[2]!.reason, /failed on n2/);
-  assert.ok(!linesOf(desk, 'log').includes('down n3'));
+  assert.ok(!linesOf(fixture, 'log').includes('down n3'));
 });
 
 test('no machine is interrupted on purpose after another one has failed', async t => {
@@ -44,8 +44,8 @@ test('no machine is interrupted on purpose after another one has failed', async 
       'event:drill': { on: 'etcd', text: 'true\n', turn: 'drill', drill: true },
     },
   });
-  const desk = await openDesk(t, { manifest, plan: PLAN });
-  const results = await desk.runner.series({ what: [], drills: true }, RUN);
+  const fixture = await openFixture(t, { manifest, plan: PLAN });
+  const results = await fixture.runner.series({ what: [], drills: true }, RUN);
   assert.deepEqual(
     results.filter(({ step }) => step === 'drill').map(({ subject, reason }) => `${subject}: ${reason}`),
     ['n1', 'n3'].map(name => `${name}: this step interrupts a machine, and an earlier step failed on n2`),
@@ -60,13 +60,13 @@ test('a run that a later runner resumes is done only if its machine is well agai
       'gate:well': { for: 'etcd', text: 'test ! -e unwell-$KFS_MACHINE\n', turn: 'restart' },
     },
   });
-  const desk = await openDesk(t, { manifest, plan: PLAN });
-  const running = desk.run('restart', 'n1');
-  await desk.event('run.output');
-  const next = await desk.reopen();
+  const fixture = await openFixture(t, { manifest, plan: PLAN });
+  const running = fixture.run('restart', 'n1');
+  await fixture.event('run.output');
+  const next = await fixture.reopen();
   await running;
   await next.runner.resume();
-  writeFileSync(join(desk.paths.work, 'go'), '');
+  writeFileSync(join(fixture.paths.work, 'go'), '');
   const { outcome, reason } = await next.event('run.finished');
   assert.equal(outcome, 'check-failed');
   assert.match(reason, /the step ran, but n1 is unwell \(well: /);

@@ -11,7 +11,7 @@ import { readJournal } from '../../journal/read-journal.ts';
 import { rawFile } from '../../journal/transcript.ts';
 import type { StatePaths } from '../../state.ts';
 import { History, isOpen, type RunRecord } from '../cells/history.ts';
-import { openDesk, stateDir } from '../testing/desk.ts';
+import { openFixture, stateDir } from '../testing/runner-fixture.ts';
 import { VICTIM_BOOK } from '../testing/victim.ts';
 
 /** With the slow proofs more than every day. */
@@ -24,7 +24,7 @@ test(`${KILLS} kills at random moments leave no lost and no false record`, {
   const dirs = [stateDir(t), stateDir(t)];
   await Promise.all(dirs.map((paths, index) => killOften(paths, Math.floor((KILLS + index) / 2))));
   for (const paths of dirs) {
-    await settleAll(await openDesk(t, { manifest: VICTIM_BOOK, paths }));
+    await settleAll(await openFixture(t, { manifest: VICTIM_BOOK, paths }));
     t.diagnostic(verify(paths));
   }
 });
@@ -55,7 +55,7 @@ async function characters(stream: Readable, count: number): Promise<void> {
   }
 }
 
-async function settleAll({ runner, paths }: Awaited<ReturnType<typeof openDesk>>): Promise<void> {
+async function settleAll({ runner, paths }: Awaited<ReturnType<typeof openFixture>>): Promise<void> {
   await runner.resume();
   while (historyOf(paths).open().length > 0) await sleep(50);
   await runner.close();

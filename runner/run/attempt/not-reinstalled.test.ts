@@ -3,7 +3,7 @@ import { type TestContext, test } from 'node:test';
 import { KfsError } from '../../../base/errors.ts';
 import type { Machine } from '../../machine/machine.ts';
 import { testBook, testPlan } from '../testing/book.ts';
-import { type Desk, openDesk, sideMachine, stateDir } from '../testing/desk.ts';
+import { openFixture, type RunnerFixture, sideMachine, stateDir } from '../testing/runner-fixture.ts';
 
 const INSTALL = { on: 'all', handsMs: 60_000, text: '# install: plug the stick in\n', check: 'true\n' };
 
@@ -31,58 +31,58 @@ function machineOf(machine: Machine, disk: Disk): Machine {
 async function openInstallation(t: TestContext, words: Partial<typeof INSTALL> = {}) {
   const paths = stateDir(t);
   const disk: Disk = { id: 'old', virtual: 'none' };
-  const desk = await openDesk(t, {
+  const fixture = await openFixture(t, {
     manifest: testBook({ a: { 'step:install': { ...INSTALL, ...words } } }),
     paths,
     plan: testPlan(['etcd']),
     machines: name => (name === 'workstation' ? null : machineOf(sideMachine(paths, name), disk)),
   });
-  return { desk, disk };
+  return { fixture, disk };
 }
 
 /** Asks for the installation, does by hand what `work` does meanwhile, and says that it is done. */
-async function install(desk: Desk, work: () => void = () => {}) {
-  const begun = desk.events.length;
-  const running = desk.run('install', 'n1', { mode: 'force' });
-  const isNew = (event: (typeof desk.events)[number]) => desk.events.indexOf(event) >= begun;
-  const { run } = await desk.event('run.hands', event => event.state === 'waiting' && isNew(event));
+async function install(fixture: RunnerFixture, work: () => void = () => {}) {
+  const begun = fixture.events.length;
+  const running = fixture.run('install', 'n1', { mode: 'force' });
+  const isNew = (event: (typeof fixture.events)[number]) => fixture.events.indexOf(event) >= begun;
+  const { run } = await fixture.event('run.hands', event => event.state === 'waiting' && isNew(event));
   work();
-  desk.runner.handsDone(run);
+  fixture.runner.handsDone(run);
   return running;
 }
 
 test('a machine that was to be installed anew and has started past the stick is not taken for new', async t => {
-  const { desk } = await openInstallation(t);
-  assert.equal((await install(desk)).outcome, 'done');
+  const { fixture } = await openInstallation(t);
+  assert.equal((await install(fixture)).outcome, 'done');
   for (const time of ['once', 'twice']) {
-    const { outcome, reason } = await install(desk);
+    const { outcome, reason } = await install(fixture);
     assert.equal(outcome, 'check-failed', time);
     assert.match(
       reason,
       /^n1 wasn't installed again, because it started from its disk and not from the stick \(/,
     );
   }
-  assert.equal(desk.status('install', 'n1'), 'failed');
+  assert.equal(fixture.status('install', 'n1'), 'failed');
 });
 
 test('a first installation and a second one are done', async t => {
-  const { desk, disk } = await openInstallation(t);
+  const { fixture, disk } = await openInstallation(t);
   disk.id = 'first';
-  assert.equal((await install(desk)).outcome, 'done', 'never seen before');
-  const second = await install(desk, () => {
+  assert.equal((await install(fixture)).outcome, 'done', 'never seen before');
+  const second = await install(fixture, () => {
     disk.id = 'second';
   });
   assert.equal(second.outcome, 'done', second.reason);
 });
 
 test('an installation during which the runner was killed is done', async t => {
-  const { desk, disk } = await openInstallation(t);
-  await install(desk);
-  const begun = desk.events.length;
-  const running = desk.run('install', 'n1', { mode: 'force' });
-  const { run } = await desk.event('run.hands', event => desk.events.indexOf(event) >= begun);
+  const { fixture, disk } = await openInstallation(t);
+  await install(fixture);
+  const begun = fixture.events.length;
+  const running = fixture.run('install', 'n1', { mode: 'force' });
+  const { run } = await fixture.event('run.hands', event => fixture.events.indexOf(event) >= begun);
   disk.id = 'new';
-  const next = await desk.reopen();
+  const next = await fixture.reopen();
   await running;
   await next.runner.resume();
   next.runner.handsDone(run);
@@ -91,12 +91,12 @@ test('an installation during which the runner was killed is done', async t => {
 });
 
 test('the machine that it was is known as that when the runner was killed meanwhile', async t => {
-  const { desk } = await openInstallation(t);
-  await install(desk);
-  const begun = desk.events.length;
-  const running = desk.run('install', 'n1', { mode: 'force' });
-  const { run } = await desk.event('run.hands', event => desk.events.indexOf(event) >= begun);
-  const next = await desk.reopen();
+  const { fixture } = await openInstallation(t);
+  await install(fixture);
+  const begun = fixture.events.length;
+  const running = fixture.run('install', 'n1', { mode: 'force' });
+  const { run } = await fixture.event('run.hands', event => fixture.events.indexOf(event) >= begun);
+  const next = await fixture.reopen();
   await running;
   await next.runner.resume();
   next.runner.handsDone(run);
@@ -104,21 +104,21 @@ test('the machine that it was is known as that when the runner was killed meanwh
 });
 
 test('a machine that was installed before anybody asked for it is done, although a re-check has seen it', async t => {
-  const { desk, disk } = await openInstallation(t);
-  await install(desk);
+  const { fixture, disk } = await openInstallation(t);
+  await install(fixture);
   disk.id = 'new';
-  assert.equal((await desk.run('install', 'n1', { mode: 'check' })).outcome, 'proven');
-  const result = await install(desk);
+  assert.equal((await fixture.run('install', 'n1', { mode: 'check' })).outcome, 'proven');
+  const result = await install(fixture);
   assert.equal(result.outcome, 'done', result.reason);
 });
 
 test('a machine that was not ready in time is done when it is asked again', async t => {
-  const { desk, disk } = await openInstallation(t, { check: 'test -e ready\n' });
-  const late = await install(desk);
+  const { fixture, disk } = await openInstallation(t, { check: 'test -e ready\n' });
+  const late = await install(fixture);
   assert.equal(late.outcome, 'check-failed');
   disk.id = 'old';
-  desk.runner.setManifest(testBook({ a: { 'step:install': INSTALL } }));
-  const result = await install(desk);
+  fixture.runner.setManifest(testBook({ a: { 'step:install': INSTALL } }));
+  const result = await install(fixture);
   assert.equal(result.outcome, 'done', result.reason);
 });
 
@@ -128,17 +128,17 @@ test('where it cannot be known whether a machine is new, nothing is said', async
     'a machine that has gone': { virtual: undefined },
     'a machine without a machine-id': { id: '' },
   })) {
-    const { desk, disk } = await openInstallation(t);
+    const { fixture, disk } = await openInstallation(t);
     Object.assign(disk, change);
-    await install(desk);
-    const result = await install(desk);
+    await install(fixture);
+    const result = await install(fixture);
     assert.equal(result.outcome, 'done', `${why}: ${result.reason}`);
   }
 });
 
 test('another work of the hands leaves a machine what it was', async t => {
-  const { desk } = await openInstallation(t, { text: '# cut: pull the plug\n' });
-  await install(desk);
-  const result = await install(desk);
+  const { fixture } = await openInstallation(t, { text: '# cut: pull the plug\n' });
+  await install(fixture);
+  const result = await install(fixture);
   assert.equal(result.outcome, 'done', result.reason);
 });

@@ -9,6 +9,7 @@ import type { ActiveRun, Verdict } from '../active-run.ts';
 import type { RunRecord } from '../cells/history.ts';
 import type { Core } from '../core.ts';
 import { refusal } from './conclude.ts';
+import { guardErase } from './erase-guard.ts';
 import { follow, start, unheard, verdictOf } from './execute.ts';
 import { exerciseRefusal } from './exercise.ts';
 import { flushSubject } from './flush.ts';
@@ -19,7 +20,6 @@ import { checkFailed, type Looked, look, recordLook, settle, silence } from './l
 import { see, waitForBoot } from './machine-seen.ts';
 import { NEVER_STARTED, saysNeverStarted } from './never-started.ts';
 import { notReinstalled } from './not-reinstalled.ts';
-import { spared } from './spared.ts';
 import { unprovenNeed } from './unproven-need.ts';
 
 export interface Asked {
@@ -111,7 +111,7 @@ async function checkBefore(core: Core, active: ActiveRun, asked: Asked): Promise
   const looked = await lookOrSilence(active, step.check.text);
   if (!looked) return STOPPED;
   await recordLook(core, active, 'before', looked);
-  if (!looked.holds) return spared(core, active, looked);
+  if (!looked.holds) return guardErase(core, active, looked);
   if (!prove)
     return {
       outcome: 'proven',

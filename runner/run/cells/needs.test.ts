@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { CHECK, testBook, testPlan } from '../testing/book.ts';
-import { Story } from '../testing/story.ts';
+import { TestJournal } from '../testing/test-journal.ts';
 
 test('an alternative that was not chosen counts as satisfied once the other one is done', () => {
   const book = testBook({
@@ -11,15 +11,15 @@ test('an alternative that was not chosen counts as satisfied once the other one 
       'step:use': CHECK,
     },
   });
-  const story = new Story(book);
-  assert.deepEqual(story.cells().unproven(story.step('use'), 'workstation'), [
+  const journal = new TestJournal(book);
+  assert.deepEqual(journal.cells().unproven(journal.step('use'), 'workstation'), [
     { step: 'build', subject: 'workstation' },
   ]);
-  story.done('download');
-  assert.deepEqual(story.cells().unproven(story.step('use'), 'workstation'), []);
-  assert.deepEqual(story.cells().unproven(story.step('build'), 'workstation'), []);
-  assert.match(story.cell('build').reason, /not needed.*download/);
-  assert.equal(story.status('build'), 'done');
+  journal.done('download');
+  assert.deepEqual(journal.cells().unproven(journal.step('use'), 'workstation'), []);
+  assert.deepEqual(journal.cells().unproven(journal.step('build'), 'workstation'), []);
+  assert.match(journal.cell('build').reason, /not needed.*download/);
+  assert.equal(journal.status('build'), 'done');
 });
 
 test('of alternatives only those count that have a machine under this plan', () => {
@@ -30,10 +30,10 @@ test('of alternatives only those count that have a machine under this plan', () 
       'step:use': CHECK,
     },
   });
-  const story = new Story(book, testPlan(['etcd']));
-  const unproven = () => story.cells().unproven(story.step('use'), 'workstation');
+  const journal = new TestJournal(book, testPlan(['etcd']));
+  const unproven = () => journal.cells().unproven(journal.step('use'), 'workstation');
   assert.deepEqual(unproven(), [{ step: 'folder', subject: 'workstation' }]);
-  story.done('folder');
+  journal.done('folder');
   assert.deepEqual(unproven(), []);
 });
 
@@ -46,17 +46,17 @@ test('a step on a machine needs what is above for that machine, and what is abov
       'step:start': { ...CHECK, on: 'all' },
     },
   });
-  const story = new Story(book, testPlan(['etcd'], ['etcd']));
+  const journal = new TestJournal(book, testPlan(['etcd'], ['etcd']));
   const unproven = (step: string, subject: string) =>
-    story
+    journal
       .cells()
-      .unproven(story.step(step), subject)
+      .unproven(journal.step(step), subject)
       .map(ref => `${ref.step}@${ref.subject}`);
   assert.deepEqual(unproven('start', 'n2'), ['ca@workstation', 'cert@n2']);
-  story.done('ca');
-  story.done('cert', { subject: 'n2' });
+  journal.done('ca');
+  journal.done('cert', { subject: 'n2' });
   assert.deepEqual(unproven('start', 'n2'), []);
-  story.done('start', { subject: 'n2' });
+  journal.done('start', { subject: 'n2' });
 });
 
 test('a machine that is late holds up the workstation only where `needs` says so', () => {
@@ -64,10 +64,10 @@ test('a machine that is late holds up the workstation only where `needs` says so
     a: { 'step:start': { ...CHECK, on: 'all' }, 'step:token': CHECK },
     b: { 'step:quorum': { ...CHECK, needs: ['start'] } },
   });
-  const story = new Story(book, testPlan(['etcd'], ['etcd']));
-  const unproven = (step: string) => story.cells().unproven(story.step(step), 'workstation');
+  const journal = new TestJournal(book, testPlan(['etcd'], ['etcd']));
+  const unproven = (step: string) => journal.cells().unproven(journal.step(step), 'workstation');
   assert.deepEqual(unproven('token'), [{ step: 'start', subject: 'n1' }]);
-  story.done('start', { subject: 'n2' });
+  journal.done('start', { subject: 'n2' });
   assert.deepEqual(unproven('token'), []);
   assert.deepEqual(unproven('quorum'), [{ step: 'start', subject: 'n1' }]);
 });

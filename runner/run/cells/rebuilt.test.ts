@@ -11,7 +11,7 @@ import { isComplete } from '../../events.ts';
 import { CLUSTER_VARIABLES, WORKSTATION_VARIABLES } from '../../plan/variables.ts';
 import { CHECKOUT } from '../../state.ts';
 import { testPlan } from '../testing/book.ts';
-import { Story } from '../testing/story.ts';
+import { TestJournal } from '../testing/test-journal.ts';
 import { Book } from './subjects.ts';
 
 const PLAN = testPlan(['etcd', 'control', 'storage', 'node']);
@@ -52,34 +52,34 @@ before(async () => {
 });
 
 /** A cluster on which all was done with the first build of everything. */
-function finished(plan = PLAN): { story: Story; stale(): string[] } {
-  const story = new Story(book, plan);
-  story.values(Object.fromEntries(BUILDS.map(name => [name, 'first'])));
+function finished(plan = PLAN): { journal: TestJournal; stale(): string[] } {
+  const journal = new TestJournal(book, plan);
+  journal.values(Object.fromEntries(BUILDS.map(name => [name, 'first'])));
   const places = new Book(book, plan);
-  for (const { id } of book.steps) for (const subject of places.subjects(id)) story.done(id, { subject });
+  for (const { id } of book.steps) for (const subject of places.subjects(id)) journal.done(id, { subject });
   const stale = () =>
-    story
+    journal
       .cells()
       .all()
       .flatMap(({ step, status }) => (isComplete(status) ? [] : [step]));
-  return { story, stale };
+  return { journal, stale };
 }
 
 test('the same version built anew makes the steps stale that install and start it, and no other', () => {
   assert.deepEqual(Object.keys(AGAIN).sort(), [...BUILDS].sort());
-  const { story, stale } = finished();
+  const { journal, stale } = finished();
   assert.deepEqual(stale(), []);
   for (const name of BUILDS) {
-    story.values({ ...Object.fromEntries(BUILDS.map(each => [each, 'first'])), [name]: 'second' });
+    journal.values({ ...Object.fromEntries(BUILDS.map(each => [each, 'first'])), [name]: 'second' });
     assert.deepEqual(stale(), AGAIN[name], name);
   }
 });
 
 test('a rebuilt program that only several machines need is installed and started again on each', () => {
-  const { story, stale } = finished(THREE);
+  const { journal, stale } = finished(THREE);
   assert.deepEqual(stale(), []);
   const values = Object.fromEntries(BUILDS.map(name => [name, 'first']));
-  story.values({ ...values, KFS_BUILD_KEEPALIVED: 'second' });
+  journal.values({ ...values, KFS_BUILD_KEEPALIVED: 'second' });
   const onEach = ['scale-keepalived', 'scale-keepalived-digests', 'scale-keepalived-program'];
   assert.deepEqual(stale().sort(), [...onEach, ...onEach, ...onEach, 'scale-keepalived-build'].sort());
 });
@@ -87,11 +87,11 @@ test('a rebuilt program that only several machines need is installed and started
 const APPLICATIONS = { door: '10.0.0.210', addresses: '10.0.0.211-10.0.0.219', sites: [] };
 
 test('a rebuilt Traefik, or a new site, repeats only the steps of the front door', () => {
-  const { story, stale } = finished({ ...PLAN, applications: APPLICATIONS });
+  const { journal, stale } = finished({ ...PLAN, applications: APPLICATIONS });
   const values = Object.fromEntries(BUILDS.map(name => [name, 'first']));
-  story.values({ ...values, KFS_BUILD_TRAEFIK: 'second' });
+  journal.values({ ...values, KFS_BUILD_TRAEFIK: 'second' });
   assert.deepEqual(stale(), ['apps-build', 'apps-images', 'apps-gateway-kinds', 'apps-door']);
-  story.values({ ...values, KFS_SITES: 'photos.home', KFS_SITE_NAMESPACES: 'photos' });
+  journal.values({ ...values, KFS_SITES: 'photos.home', KFS_SITE_NAMESPACES: 'photos' });
   assert.deepEqual(stale(), [
     'apps-door-rights',
     'apps-certificate',
@@ -103,11 +103,11 @@ test('a rebuilt Traefik, or a new site, repeats only the steps of the front door
 });
 
 test('when these were done again, nothing is left to do', () => {
-  const { story, stale } = finished();
-  story.values(Object.fromEntries(BUILDS.map(name => [name, 'second'])));
+  const { journal, stale } = finished();
+  journal.values(Object.fromEntries(BUILDS.map(name => [name, 'second'])));
   for (const step of stale()) {
     const [subject] = new Book(book, PLAN).subjects(step);
-    story.done(step, { subject });
+    journal.done(step, { subject });
   }
   assert.deepEqual(stale(), []);
 });

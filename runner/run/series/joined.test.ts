@@ -11,7 +11,7 @@ import { Book } from '../cells/subjects.ts';
 import { inputsOf } from '../environment.ts';
 import { CHECK, testBook, testPlan } from '../testing/book.ts';
 import { everythingDone } from '../testing/finished.ts';
-import { Story } from '../testing/story.ts';
+import { TestJournal } from '../testing/test-journal.ts';
 
 const manifest = await compileBook(CHECKOUT);
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
@@ -55,30 +55,30 @@ const LISTING = testBook({
 });
 
 test('a longer list of machines makes its own step stale; running it again changes nothing for what stands on it', () => {
-  const story = new Story(LISTING);
-  story.values({ KFS_MACHINES: 'n1' });
-  story.done('list');
-  story.done('after');
-  story.values({ KFS_MACHINES: 'n1 n2 n3' });
-  assert.deepEqual([story.status('list'), story.status('after')], ['stale', 'done']);
-  story.done('list');
-  assert.deepEqual([story.status('list'), story.status('after')], ['done', 'done']);
+  const journal = new TestJournal(LISTING);
+  journal.values({ KFS_MACHINES: 'n1' });
+  journal.done('list');
+  journal.done('after');
+  journal.values({ KFS_MACHINES: 'n1 n2 n3' });
+  assert.deepEqual([journal.status('list'), journal.status('after')], ['stale', 'done']);
+  journal.done('list');
+  assert.deepEqual([journal.status('list'), journal.status('after')], ['done', 'done']);
 });
 
 test('a machine that is another in a list makes stale what stands on the step as well', () => {
-  const story = new Story(LISTING);
-  story.values({ KFS_MACHINES: 'n1 n2' });
-  story.done('list');
-  story.done('after');
-  story.values({ KFS_MACHINES: 'n1 n3' });
-  assert.deepEqual([story.status('list'), story.status('after')], ['stale', 'stale']);
+  const journal = new TestJournal(LISTING);
+  journal.values({ KFS_MACHINES: 'n1 n2' });
+  journal.done('list');
+  journal.done('after');
+  journal.values({ KFS_MACHINES: 'n1 n3' });
+  assert.deepEqual([journal.status('list'), journal.status('after')], ['stale', 'stale']);
 });
 
 test('a step of the cluster that was done once does not wait for a machine that has joined since', () => {
   const book = testBook({
     a: { 'step:key': { ...CHECK, on: 'node' }, 'step:token': { ...CHECK, needs: ['key'] } },
   });
-  const one = new Story(book, testPlan(['node'], ['node']));
+  const one = new TestJournal(book, testPlan(['node'], ['node']));
   const unproven = () => one.cells().unproven(one.step('token'), 'workstation');
   one.done('key', { subject: 'n1' });
   assert.deepEqual(unproven(), [{ step: 'key', subject: 'n2' }]);

@@ -9,7 +9,7 @@ import { sshMachine } from '../../machine/ssh.ts';
 import type { StatePaths } from '../../state.ts';
 import type { RunResult } from '../runner.ts';
 import { CHECK, testBook, testPlan, type Words } from '../testing/book.ts';
-import { type Desk, openDesk, sideMachine, stateDir } from '../testing/desk.ts';
+import { openFixture, type RunnerFixture, sideMachine, stateDir } from '../testing/runner-fixture.ts';
 
 /** An address that never says a word, as ssh sees a machine that is stuck while it starts; or that hangs up at once. */
 async function silentMachine(t: TestContext, paths: StatePaths, name: string, hangsUp = false) {
@@ -41,20 +41,20 @@ test('a step on the workstation for a machine does not ask the machine, unless i
     },
   });
   const machines = (name: string) => (name === 'n1' ? machine : null);
-  const desk = await openDesk(t, { manifest, paths, plan: testPlan(['etcd']), machines });
-  assert.equal((await desk.run('certificate', 'n1')).outcome, 'done');
+  const fixture = await openFixture(t, { manifest, paths, plan: testPlan(['etcd']), machines });
+  assert.equal((await fixture.run('certificate', 'n1')).outcome, 'done');
   assert.equal(asked(), 0);
 });
 
-const series = (desk: Desk, destroy?: string[]) =>
-  desk.runner.series({ what: [] }, { by: 'test', mode: 'run', ...(destroy && { destroy }) });
+const series = (fixture: RunnerFixture, destroy?: string[]) =>
+  fixture.runner.series({ what: [] }, { by: 'test', mode: 'run', ...(destroy && { destroy }) });
 
 test('where one machine fails, the others go on, and the workstation too', async t => {
   const bad = { on: 'all', text: 'test "$KFS_MACHINE" != n2\n', check: 'test "$KFS_MACHINE" != n2\n' };
   const words: Words = { 'event:install': bad, 'step:join': { ...CHECK, on: 'all' }, 'step:token': CHECK };
   const manifest = testBook({ a: words });
-  const desk = await openDesk(t, { manifest, plan: testPlan(['etcd'], ['etcd'], ['etcd']) });
-  assert.deepEqual(said(await series(desk)).sort(), [
+  const fixture = await openFixture(t, { manifest, plan: testPlan(['etcd'], ['etcd'], ['etcd']) });
+  assert.deepEqual(said(await series(fixture)).sort(), [
     'install n1 done',
     'install n2 failed',
     'install n3 done',
@@ -62,7 +62,7 @@ test('where one machine fails, the others go on, and the workstation too', async
     'join n3 proven',
     'token workstation proven',
   ]);
-  const alone = await openDesk(t, { manifest, plan: testPlan(['etcd']) });
+  const alone = await openFixture(t, { manifest, plan: testPlan(['etcd']) });
   assert.equal((await series(alone)).length, 3);
 });
 
@@ -75,7 +75,7 @@ test('a machine that was installed and does not answer is not offered to be eras
   let away = false;
   let blank = false;
   let wiped = 0;
-  const desk = await openDesk(t, {
+  const fixture = await openFixture(t, {
     manifest,
     paths,
     plan: testPlan(['etcd']),
@@ -86,9 +86,9 @@ test('a machine that was installed and does not answer is not offered to be eras
       isBlank: async () => blank,
     }),
   });
-  assert.deepEqual(said(await series(desk, ['n1'])), ['install n1 proven']);
+  assert.deepEqual(said(await series(fixture, ['n1'])), ['install n1 proven']);
   away = true;
-  const off = await desk.reopen();
+  const off = await fixture.reopen();
   for (const leave of [undefined, ['n1']]) {
     const [result] = await series(off, leave);
     assert.equal(result?.code, 'machine-unreachable');
@@ -108,16 +108,16 @@ test('a check that fails later is no reason to destroy what was made; who asks f
   const unit = join(paths.root, 'unit');
   const wipe = { on: 'all', destroys: 'the disk', text: `touch ${unit} ${unit}.wiped\n` };
   const manifest = testBook({ a: { 'step:format': { ...wipe, check: `test -e ${unit}\n` } } });
-  const desk = await openDesk(t, { manifest, paths, plan: testPlan(['etcd']) });
+  const fixture = await openFixture(t, { manifest, paths, plan: testPlan(['etcd']) });
   writeFileSync(unit, '');
-  assert.deepEqual(said(await series(desk, ['n1'])), ['format n1 proven']);
+  assert.deepEqual(said(await series(fixture, ['n1'])), ['format n1 proven']);
   rmSync(unit);
-  const [result] = await series(desk, ['n1']);
+  const [result] = await series(fixture, ['n1']);
   assert.match(
     result?.reason ?? '',
     /^the step is done, but its check fails now .* doesn't destroy the disk for that/,
   );
   assert.ok(!existsSync(`${unit}.wiped`));
-  const forced = await desk.run('format', 'n1', { mode: 'force', confirm: 'n1' });
+  const forced = await fixture.run('format', 'n1', { mode: 'force', confirm: 'n1' });
   assert.equal(forced.outcome, 'done');
 });

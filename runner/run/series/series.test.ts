@@ -4,35 +4,40 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { RunResult, Selection, SeriesOptions } from '../runner.ts';
 import { testBook, testPlan, type Words } from '../testing/book.ts';
-import { type Desk, linesOf, openDesk, stateDir } from '../testing/desk.ts';
+import { linesOf, openFixture, type RunnerFixture, stateDir } from '../testing/runner-fixture.ts';
 
 const make = (name: string) => ({ text: `echo ${name} >>log\ntouch ${name}\n`, check: `test -e ${name}\n` });
 const chapter = (...names: string[]): Words =>
   Object.fromEntries(names.map(name => [`step:${name}`, make(name)]));
 
-const series = (desk: Desk, selection: Partial<Selection> = {}, options: Partial<SeriesOptions> = {}) =>
-  desk.runner.series({ what: [], ...selection }, { by: 'test', mode: 'run', ...options });
+const series = (
+  fixture: RunnerFixture,
+  selection: Partial<Selection> = {},
+  options: Partial<SeriesOptions> = {},
+) => fixture.runner.series({ what: [], ...selection }, { by: 'test', mode: 'run', ...options });
 const said = (results: RunResult[]) => results.map(({ step, outcome }) => `${step} ${outcome}`);
-const log = (desk: Desk) => linesOf(desk, 'log');
+const log = (fixture: RunnerFixture) => linesOf(fixture, 'log');
 
 test('a series runs in the order of the book, and a second one runs nothing', async t => {
-  const desk = await openDesk(t, { manifest: testBook({ a: chapter('one', 'two'), b: chapter('three') }) });
-  assert.deepEqual(said(await series(desk)), ['one done', 'two done', 'three done']);
-  assert.deepEqual(log(desk), ['one', 'two', 'three']);
-  assert.deepEqual(said(await series(desk, {}, { twice: true })), [
+  const fixture = await openFixture(t, {
+    manifest: testBook({ a: chapter('one', 'two'), b: chapter('three') }),
+  });
+  assert.deepEqual(said(await series(fixture)), ['one done', 'two done', 'three done']);
+  assert.deepEqual(log(fixture), ['one', 'two', 'three']);
+  assert.deepEqual(said(await series(fixture, {}, { twice: true })), [
     'one proven',
     'two proven',
     'three proven',
   ]);
-  assert.equal(log(desk).length, 3);
+  assert.equal(log(fixture).length, 3);
 });
 
 test('chapter, part, to here and from here say what is run; an unknown name is refused', async t => {
-  const desk = await openDesk(t, {
+  const fixture = await openFixture(t, {
     manifest: testBook({ a: chapter('one', 'two'), b: chapter('three', 'four') }),
   });
   const planned = (selection: Partial<Selection>) =>
-    desk.runner.preview({ what: [], ...selection }).map(({ step }) => step);
+    fixture.runner.preview({ what: [], ...selection }).map(({ step }) => step);
   assert.deepEqual(planned({ what: ['part/b'] }), ['three', 'four']);
   assert.deepEqual(planned({ what: ['part'] }), ['one', 'two', 'three', 'four']);
   assert.deepEqual(planned({ what: ['four', 'part/a'] }), ['one', 'two', 'four']);
@@ -44,7 +49,7 @@ test('chapter, part, to here and from here say what is run; an unknown name is r
   assert.deepEqual(planned({ from: 'part/b', to: 'part/b' }), ['three', 'four']);
   assert.throws(() => planned({ from: 'part/b', to: 'two' }), { code: 'usage' });
   assert.throws(() => planned({ what: ['five'] }), { code: 'step-unknown' });
-  await assert.rejects(series(desk, { what: ['five'] }), { code: 'step-unknown' });
+  await assert.rejects(series(fixture, { what: ['five'] }), { code: 'step-unknown' });
 });
 
 test('after a failure nothing more is run; with keepGoing what does not need it', async t => {
@@ -52,9 +57,9 @@ test('after a failure nothing more is run; with keepGoing what does not need it'
     a: { 'step:bad': { text: 'exit 1\n', check: 'false\n' }, ...chapter('needy') },
     b: chapter('free'),
   });
-  const desk = await openDesk(t, { manifest });
-  assert.deepEqual(said(await series(desk)), ['bad failed']);
-  const results = await series(desk, {}, { keepGoing: true });
+  const fixture = await openFixture(t, { manifest });
+  assert.deepEqual(said(await series(fixture)), ['bad failed']);
+  const results = await series(fixture, {}, { keepGoing: true });
   assert.deepEqual(said(results), ['bad failed', 'needy refused', 'free done']);
   assert.equal(results[1]?.code, 'needs-unproven');
 });
@@ -63,71 +68,73 @@ test('prove: a check that holds before its step fails that step', async t => {
   const manifest = testBook({
     a: { ...chapter('good'), 'step:idle': { text: 'touch idle\n', check: 'true\n' } },
   });
-  const desk = await openDesk(t, { manifest });
-  const results = await series(desk, {}, { prove: true });
+  const fixture = await openFixture(t, { manifest });
+  const results = await series(fixture, {}, { prove: true });
   assert.deepEqual(said(results), ['good done', 'idle check-failed']);
   assert.match(results[1]!.reason, /proves nothing/);
-  assert.ok(!existsSync(join(desk.paths.work, 'idle')), 'it was not run');
+  assert.ok(!existsSync(join(fixture.paths.work, 'idle')), 'it was not run');
 });
 
 test('prove: what an earlier run has proven is no failure for holding', async t => {
-  const desk = await openDesk(t, { manifest: testBook({ a: chapter('one', 'two') }) });
-  await series(desk, { to: 'one' });
-  assert.deepEqual(said(await series(desk, {}, { prove: true })), ['one proven', 'two done']);
-  assert.deepEqual(log(desk), ['one', 'two']);
+  const fixture = await openFixture(t, { manifest: testBook({ a: chapter('one', 'two') }) });
+  await series(fixture, { to: 'one' });
+  assert.deepEqual(said(await series(fixture, {}, { prove: true })), ['one proven', 'two done']);
+  assert.deepEqual(log(fixture), ['one', 'two']);
 });
 
 test('twice: what would run again is a failure and is not run', async t => {
   const manifest = testBook({
     a: { 'step:forgets': { text: 'echo x >>log\n', check: 'test "$(wc -l <log)" = 1 && echo y >>log\n' } },
   });
-  const desk = await openDesk(t, { manifest });
-  assert.deepEqual(said(await series(desk)), ['forgets done']);
-  assert.deepEqual(said(await series(desk, {}, { twice: true })), ['forgets check-failed']);
-  assert.deepEqual(log(desk), ['x', 'y']);
-  await assert.rejects(series(desk, {}, { twice: true, prove: true }), { code: 'usage' });
+  const fixture = await openFixture(t, { manifest });
+  assert.deepEqual(said(await series(fixture)), ['forgets done']);
+  assert.deepEqual(said(await series(fixture, {}, { twice: true })), ['forgets check-failed']);
+  assert.deepEqual(log(fixture), ['x', 'y']);
+  await assert.rejects(series(fixture, {}, { twice: true, prove: true }), { code: 'usage' });
 });
 
 test('twice: a stale step and an event that has not happened would run again', async t => {
   const book = (text: string) =>
     testBook({ a: { 'step:one': { ...make('one'), text } }, b: { 'event:boom': {} } });
-  const desk = await openDesk(t, { manifest: book('touch one\n') });
-  await series(desk, { what: ['one'] });
-  desk.runner.setManifest(book('touch one two\n'));
-  const results = await series(desk, {}, { twice: true, keepGoing: true });
+  const fixture = await openFixture(t, { manifest: book('touch one\n') });
+  await series(fixture, { what: ['one'] });
+  fixture.runner.setManifest(book('touch one two\n'));
+  const results = await series(fixture, {}, { twice: true, keepGoing: true });
   assert.deepEqual(said(results), ['one check-failed', 'boom check-failed']);
-  assert.ok(!existsSync(join(desk.paths.work, 'two')));
+  assert.ok(!existsSync(join(fixture.paths.work, 'two')));
 });
 
 test('twice: what was shown is not shown again, unless it is named or its text is another', async t => {
   const book = (text: string) => testBook({ a: { 'show:look': { text } } });
-  const desk = await openDesk(t, { manifest: book('echo look >>log\n') });
-  assert.deepEqual(said(await series(desk)), ['look done']);
-  assert.deepEqual(said(await series(desk, {}, { twice: true })), ['look proven']);
-  assert.deepEqual(log(desk), ['look']);
-  assert.deepEqual(said(await series(desk, { what: ['look'] }, { twice: true })), ['look done']);
-  desk.runner.setManifest(book('echo look closer >>log\n'));
-  assert.deepEqual(said(await series(desk, {}, { twice: true })), ['look done']);
-  assert.deepEqual(log(desk), ['look', 'look', 'look closer']);
+  const fixture = await openFixture(t, { manifest: book('echo look >>log\n') });
+  assert.deepEqual(said(await series(fixture)), ['look done']);
+  assert.deepEqual(said(await series(fixture, {}, { twice: true })), ['look proven']);
+  assert.deepEqual(log(fixture), ['look']);
+  assert.deepEqual(said(await series(fixture, { what: ['look'] }, { twice: true })), ['look done']);
+  fixture.runner.setManifest(book('echo look closer >>log\n'));
+  assert.deepEqual(said(await series(fixture, {}, { twice: true })), ['look done']);
+  assert.deepEqual(log(fixture), ['look', 'look', 'look closer']);
 });
 
 test('only what is stale is run when that is asked, with what stands on it', async t => {
   const book = (text: string) =>
     testBook({ a: { ...chapter('one'), 'step:two': { ...make('two'), text }, ...chapter('three') } });
-  const desk = await openDesk(t, { manifest: book('echo two >>log; touch two\n') });
-  await series(desk);
-  desk.runner.setManifest(book('echo two again >>log; touch two\n'));
-  assert.deepEqual(said(await series(desk, { stale: true })), ['two done', 'three done']);
-  assert.deepEqual(log(desk).slice(3), ['two again', 'three']);
-  assert.deepEqual(said(await series(desk, { stale: true })), []);
+  const fixture = await openFixture(t, { manifest: book('echo two >>log; touch two\n') });
+  await series(fixture);
+  fixture.runner.setManifest(book('echo two again >>log; touch two\n'));
+  assert.deepEqual(said(await series(fixture, { stale: true })), ['two done', 'three done']);
+  assert.deepEqual(log(fixture).slice(3), ['two again', 'three']);
+  assert.deepEqual(said(await series(fixture, { stale: true })), []);
 });
 
 test('a new step runs with the stale ones if they need it, and not otherwise', async t => {
-  const desk = await openDesk(t, { manifest: testBook({ a: chapter('one', 'two') }) });
-  await series(desk);
+  const fixture = await openFixture(t, { manifest: testBook({ a: chapter('one', 'two') }) });
+  await series(fixture);
   const changed = { 'step:two': { ...make('two'), text: 'echo two again >>log\n' } };
-  desk.runner.setManifest(testBook({ a: { ...chapter('one', 'above'), ...changed, ...chapter('below') } }));
-  assert.deepEqual(said(await series(desk, { stale: true })), ['above done', 'two done']);
+  fixture.runner.setManifest(
+    testBook({ a: { ...chapter('one', 'above'), ...changed, ...chapter('below') } }),
+  );
+  assert.deepEqual(said(await series(fixture, { stale: true })), ['above done', 'two done']);
 });
 
 test('of alternatives one is run: the named, else the proven, else the first that we ran ourselves', async t => {
@@ -137,14 +144,14 @@ test('of alternatives one is run: the named, else the proven, else the first tha
   const manifest = testBook({
     a: { ...words('download', { notRun: true }), ...words('build'), ...words('copy'), ...chapter('use') },
   });
-  const desk = await openDesk(t, { manifest });
-  const planned = (...what: string[]) => desk.runner.preview({ what }).map(({ step }) => step);
+  const fixture = await openFixture(t, { manifest });
+  const planned = (...what: string[]) => fixture.runner.preview({ what }).map(({ step }) => step);
   assert.deepEqual(planned(), ['build', 'use']);
   assert.deepEqual(planned('copy', 'use'), ['copy', 'use']);
-  assert.deepEqual(said(await series(desk, { what: ['copy'] })), ['copy done']);
-  assert.deepEqual(said(await series(desk)), ['copy proven', 'use done']);
+  assert.deepEqual(said(await series(fixture, { what: ['copy'] })), ['copy done']);
+  assert.deepEqual(said(await series(fixture)), ['copy proven', 'use done']);
   assert.deepEqual(
-    desk.runner.cells().map(({ status }) => status),
+    fixture.runner.cells().map(({ status }) => status),
     ['done', 'done', 'done', 'done'],
   );
 });
@@ -157,27 +164,27 @@ test('a rehearsal for the lab is neither chosen nor run with other machines', as
     },
   });
   const plan = testPlan(['etcd']);
-  const desk = await openDesk(t, { manifest, plan });
-  const planned = () => desk.runner.preview({ what: [] }).map(({ step }) => step);
+  const fixture = await openFixture(t, { manifest, plan });
+  const planned = () => fixture.runner.preview({ what: [] }).map(({ step }) => step);
   assert.deepEqual(planned(), ['carry']);
-  const [refused] = await series(desk, { what: ['rehearse'] });
+  const [refused] = await series(fixture, { what: ['rehearse'] });
   assert.equal(refused?.outcome, 'refused');
   assert.match(refused?.reason ?? '', /rehearsal for the lab's machines, .*: run `carry` instead$/);
-  assert.deepEqual(log(desk), []);
-  desk.runner.setPlan({ ...plan, machines: plan.machines.map(each => ({ ...each, power: 'lab' })) });
+  assert.deepEqual(log(fixture), []);
+  fixture.runner.setPlan({ ...plan, machines: plan.machines.map(each => ({ ...each, power: 'lab' })) });
   assert.deepEqual(planned(), ['rehearse']);
-  assert.deepEqual(said(await series(desk, { what: ['rehearse'] })), ['rehearse done']);
+  assert.deepEqual(said(await series(fixture, { what: ['rehearse'] })), ['rehearse done']);
 });
 
 test('a step that destroys is run only on the machines that were named for it', async t => {
   const manifest = testBook({ a: { 'step:wipe': { ...make('wiped'), on: 'all', destroys: 'the disk' } } });
-  const desk = await openDesk(t, { manifest, plan: testPlan(['etcd'], ['etcd']) });
-  assert.deepEqual(desk.runner.preview({ what: [] })[0], {
+  const fixture = await openFixture(t, { manifest, plan: testPlan(['etcd'], ['etcd']) });
+  assert.deepEqual(fixture.runner.preview({ what: [] })[0], {
     step: 'wipe',
     subject: 'n1',
     destroys: 'the disk',
   });
-  const results = await series(desk, {}, { destroy: ['n2'] });
+  const results = await series(fixture, {}, { destroy: ['n2'] });
   assert.deepEqual(results.map(({ subject, outcome }) => `${subject} ${outcome}`).sort(), [
     'n1 refused',
     'n2 done',
@@ -186,45 +193,48 @@ test('a step that destroys is run only on the machines that were named for it', 
 
 test('a changed text destroys nothing, unless the step itself is named', async t => {
   const wipe = { ...make('wiped'), on: 'all', destroys: 'the disk' } as const;
-  const desk = await openDesk(t, {
+  const fixture = await openFixture(t, {
     manifest: testBook({ a: { 'step:wipe': wipe } }),
     plan: testPlan(['etcd']),
   });
   const destroy = ['n1'];
-  assert.deepEqual(said(await series(desk, {}, { destroy })), ['wipe done']);
+  assert.deepEqual(said(await series(fixture, {}, { destroy })), ['wipe done']);
   const other = { ...wipe, text: `${wipe.text}echo other\n` };
-  desk.runner.setManifest(testBook({ a: { 'step:wipe': other } }));
-  assert.equal(desk.status('wipe', 'n1'), 'stale');
-  const [kept] = await series(desk, {}, { destroy });
+  fixture.runner.setManifest(testBook({ a: { 'step:wipe': other } }));
+  assert.equal(fixture.status('wipe', 'n1'), 'stale');
+  const [kept] = await series(fixture, {}, { destroy });
   assert.equal(kept!.outcome, 'proven');
   assert.match(kept!.reason, /its text changed.*the disk stays as it is.*--force --destroy n1/);
-  assert.equal(desk.status('wipe', 'n1'), 'done');
-  desk.runner.setManifest(testBook({ a: { 'step:wipe': { ...other, text: `${other.text}echo more\n` } } }));
-  assert.deepEqual(said(await series(desk, { what: ['wipe'] }, { destroy })), ['wipe done']);
+  assert.equal(fixture.status('wipe', 'n1'), 'done');
+  fixture.runner.setManifest(
+    testBook({ a: { 'step:wipe': { ...other, text: `${other.text}echo more\n` } } }),
+  );
+  assert.deepEqual(said(await series(fixture, { what: ['wipe'] }, { destroy })), ['wipe done']);
 });
 
 test('a role fans out side by side, up to the limit, each machine with its own state', async t => {
   const text = 'echo begun\nuntil test -e go; do sleep 0.05; done\ntest ! -e bad\n';
   const manifest = testBook({ a: { 'step:each': { text, check: 'test -e go\n', on: 'node' } } });
   const plan = testPlan(['etcd'], ['node'], ['node'], ['node']);
-  const desk = await openDesk(t, { manifest, plan, parallel: 2 });
-  const running = series(desk);
+  const fixture = await openFixture(t, { manifest, plan, parallel: 2 });
+  const running = series(fixture);
   const begun = () =>
-    new Set(desk.events.flatMap(event => (event.type === 'run.output' ? [event.run] : []))).size;
-  await desk.event('run.output', () => begun() === 2);
+    new Set(fixture.events.flatMap(event => (event.type === 'run.output' ? [event.run] : []))).size;
+  await fixture.event('run.output', () => begun() === 2);
   assert.deepEqual(
-    ['n1', 'n2', 'n3', 'n4'].map(name => desk.status('each', name)),
+    ['n1', 'n2', 'n3', 'n4'].map(name => fixture.status('each', name)),
     [undefined, 'running', 'running', 'todo'],
   );
-  const side = (name: string, file: string) => writeFileSync(join(desk.paths.root, 'side', name, file), '');
+  const side = (name: string, file: string) =>
+    writeFileSync(join(fixture.paths.root, 'side', name, file), '');
   side('n3', 'bad');
   for (const name of ['n2', 'n3']) side(name, 'go');
-  await desk.event('run.started', ({ subject }) => subject === 'n4');
-  await desk.event('run.output', () => begun() === 3);
+  await fixture.event('run.started', ({ subject }) => subject === 'n4');
+  await fixture.event('run.output', () => begun() === 3);
   side('n4', 'go');
   await running;
   assert.deepEqual(
-    ['n2', 'n3', 'n4'].map(name => desk.status('each', name)),
+    ['n2', 'n3', 'n4'].map(name => fixture.status('each', name)),
     ['done', 'failed', 'done'],
   );
 });
@@ -234,34 +244,34 @@ test('a step on the workstation for several machines runs for them side by side'
   const manifest = testBook({
     a: { 'step:each': { text, check: 'grep -qx "$KFS_MACHINE" log\n', for: 'all', timeoutMs: 20_000 } },
   });
-  const desk = await openDesk(t, { manifest, plan: testPlan(['etcd'], ['etcd']) });
-  assert.deepEqual(said(await series(desk)), ['each done', 'each done']);
+  const fixture = await openFixture(t, { manifest, plan: testPlan(['etcd'], ['etcd']) });
+  assert.deepEqual(said(await series(fixture)), ['each done', 'each done']);
 });
 
 test('a signal stops the queue and leaves what runs running', async t => {
   const text = 'echo begun\nuntil test -e go; do sleep 0.05; done\n';
-  const desk = await openDesk(t, {
+  const fixture = await openFixture(t, {
     manifest: testBook({ a: { 'step:long': { text, check: 'test -e go\n' }, ...chapter('next') } }),
   });
   const interrupt = new AbortController();
-  const running = series(desk, {}, { signal: interrupt.signal });
-  await desk.event('run.output');
+  const running = series(fixture, {}, { signal: interrupt.signal });
+  await fixture.event('run.output');
   interrupt.abort();
   assert.deepEqual(await running, []);
-  assert.equal(desk.status('long'), 'running');
-  writeFileSync(join(desk.paths.work, 'go'), '');
-  await desk.event('run.finished');
-  assert.equal(desk.status('long'), 'done');
-  assert.equal(desk.status('next'), 'todo');
+  assert.equal(fixture.status('long'), 'running');
+  writeFileSync(join(fixture.paths.work, 'go'), '');
+  await fixture.event('run.finished');
+  assert.equal(fixture.status('long'), 'done');
+  assert.equal(fixture.status('next'), 'todo');
 });
 
 test('a series of re-checks looks at what was done, and at nothing else', async t => {
-  const desk = await openDesk(t, {
+  const fixture = await openFixture(t, {
     manifest: testBook({ a: { ...chapter('one', 'two', 'three'), 'show:it': {} } }),
   });
-  await series(desk, { to: 'two' });
+  await series(fixture, { to: 'two' });
   const check = async (options: Partial<SeriesOptions> = {}, ...what: string[]) =>
-    said(await series(desk, { what }, { mode: 'check', keepGoing: true, ...options }));
+    said(await series(fixture, { what }, { mode: 'check', keepGoing: true, ...options }));
   assert.deepEqual(await check(), ['one proven', 'two proven']);
   assert.deepEqual(await check({ all: true }), ['one proven', 'two proven', 'three check-failed']);
   assert.deepEqual(await check({}, 'three', 'it'), ['three check-failed']);
@@ -269,35 +279,38 @@ test('a series of re-checks looks at what was done, and at nothing else', async 
 
 test('a series of re-checks looks at an event that has happened if it is named, and never at another', async t => {
   const manifest = testBook({ a: { 'event:boom': make('boom'), 'event:later': { check: 'true\n' } } });
-  const desk = await openDesk(t, { manifest });
-  await series(desk, { what: ['boom'] });
-  const check = async (...what: string[]) => said(await series(desk, { what }, { mode: 'check', all: true }));
+  const fixture = await openFixture(t, { manifest });
+  await series(fixture, { what: ['boom'] });
+  const check = async (...what: string[]) =>
+    said(await series(fixture, { what }, { mode: 'check', all: true }));
   assert.deepEqual(await check(), []);
   assert.deepEqual(await check('boom', 'later'), ['boom proven']);
-  assert.equal(desk.status('later'), 'todo');
+  assert.equal(fixture.status('later'), 'todo');
 });
 
 test('of alternatives the one that was done is looked at, and run again, when it holds no more', async t => {
   const either = (name: string) => ({ [`step:${name}`]: { ...make(name), either: 'get' } });
-  const desk = await openDesk(t, { manifest: testBook({ a: { ...either('build'), ...either('copy') } }) });
-  await series(desk, { what: ['copy'] });
-  rmSync(join(desk.paths.work, 'copy'));
+  const fixture = await openFixture(t, {
+    manifest: testBook({ a: { ...either('build'), ...either('copy') } }),
+  });
+  await series(fixture, { what: ['copy'] });
+  rmSync(join(fixture.paths.work, 'copy'));
   for (const _twice of [1, 2])
-    assert.deepEqual(said(await series(desk, {}, { mode: 'check' })), ['copy check-failed']);
-  assert.deepEqual(said(await series(desk)), ['copy done']);
+    assert.deepEqual(said(await series(fixture, {}, { mode: 'check' })), ['copy check-failed']);
+  assert.deepEqual(said(await series(fixture)), ['copy done']);
 });
 
 test('with no plan only the workstation has steps', async t => {
-  const desk = await openDesk(t, {
+  const fixture = await openFixture(t, {
     manifest: testBook({ a: { ...chapter('one'), 'step:far': { ...make('far'), on: 'all' } } }),
   });
   assert.deepEqual(
-    desk.runner.cells().map(({ step }) => step),
+    fixture.runner.cells().map(({ step }) => step),
     ['one'],
   );
-  desk.runner.setPlan(testPlan(['etcd']));
+  fixture.runner.setPlan(testPlan(['etcd']));
   assert.deepEqual(
-    desk.runner.cells().map(({ step, subject }) => `${step} ${subject}`),
+    fixture.runner.cells().map(({ step, subject }) => `${step} ${subject}`),
     ['one workstation', 'far n1'],
   );
 });
@@ -305,7 +318,7 @@ test('with no plan only the workstation has steps', async t => {
 test('a step that writes the plan gives the steps below it their machines and values, in the same series', async t => {
   const paths = stateDir(t);
   const written = join(paths.work, 'plan');
-  const desk = await openDesk(t, {
+  const fixture = await openFixture(t, {
     paths,
     planOnDisk: () => (existsSync(written) ? testPlan(['etcd'], ['node']) : undefined),
     manifest: testBook({
@@ -316,13 +329,13 @@ test('a step that writes the plan gives the steps below it their machines and va
       },
     }),
   });
-  const results = await series(desk);
+  const results = await series(fixture);
   assert.deepEqual(results.map(({ step, subject, outcome }) => `${step} ${subject} ${outcome}`).sort(), [
     'cluster workstation done',
     'far n1 done',
     'far n2 done',
     'plan workstation done',
   ]);
-  assert.deepEqual(log(desk), ['plan', 'cluster test']);
-  assert.equal(desk.status('cluster'), 'done');
+  assert.deepEqual(log(fixture), ['plan', 'cluster test']);
+  assert.equal(fixture.status('cluster'), 'done');
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { testBook, testPlan } from '../testing/book.ts';
-import { openDesk, stateDir } from '../testing/desk.ts';
+import { openFixture, stateDir } from '../testing/runner-fixture.ts';
 
 const book = (config: string) =>
   testBook({
@@ -21,26 +21,26 @@ const book = (config: string) =>
 /** A machine is installed, and then gets another config, as its replacement does. */
 async function withNewConfig(t: TestContext) {
   const [paths, plan] = [stateDir(t), testPlan(['etcd'])];
-  const before = await openDesk(t, { manifest: book('old'), paths, plan });
+  const before = await openFixture(t, { manifest: book('old'), paths, plan });
   await before.runner.series({ what: [] }, { by: 'test', mode: 'run' });
   await before.runner.close();
-  const desk = await openDesk(t, { manifest: book('new'), paths, plan });
-  await desk.run('config', 'workstation');
-  assert.equal(desk.status('stick', 'workstation'), 'stale');
-  return desk;
+  const fixture = await openFixture(t, { manifest: book('new'), paths, plan });
+  await fixture.run('config', 'workstation');
+  assert.equal(fixture.status('stick', 'workstation'), 'stale');
+  return fixture;
 }
 
 test("a machine that was installed over the network doesn't wait for an outdated stick", async t => {
-  const desk = await withNewConfig(t);
+  const fixture = await withNewConfig(t);
   const cells = [{ step: 'install', subject: 'n1' }];
-  await desk.runner.series({ what: [], cells }, { by: 'test', mode: 'run' });
-  assert.equal(desk.status('install', 'n1'), 'done');
+  await fixture.runner.series({ what: [], cells }, { by: 'test', mode: 'run' });
+  assert.equal(fixture.status('install', 'n1'), 'done');
 });
 
 test('a person is not asked to install from an outdated stick', async t => {
-  const desk = await withNewConfig(t);
+  const fixture = await withNewConfig(t);
   assert.match(
-    (await desk.run('install', 'n1', { mode: 'force' })).reason,
+    (await fixture.run('install', 'n1', { mode: 'force' })).reason,
     /needs `stick` on workstation, which is stale/,
   );
 });

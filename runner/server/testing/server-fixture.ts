@@ -8,7 +8,7 @@ import { eventually } from '../../machine/testing/sshd.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { createRunner } from '../../run/engine.ts';
 import { testBook } from '../../run/testing/book.ts';
-import { sideMachine } from '../../run/testing/desk.ts';
+import { sideMachine } from '../../run/testing/runner-fixture.ts';
 import { statePaths } from '../../state.ts';
 import { siteScripts } from '../csp.ts';
 import { startServer } from '../server.ts';

@@ -8,7 +8,7 @@ import { type TestContext, test } from 'node:test';
 import { closedLab, noLab } from '../../../../lab/testing/support.ts';
 import { compileBook } from '../../../book/compile.ts';
 import type { Selection } from '../../../run/runner.ts';
-import { openDesk } from '../../../run/testing/desk.ts';
+import { openFixture } from '../../../run/testing/runner-fixture.ts';
 import { CHECKOUT, statePaths } from '../../../state.ts';
 import { firstPlan } from './first-plan.ts';
 
@@ -40,7 +40,7 @@ test('without a plan and a terminal the whole book is not begun: both ways to a 
 });
 
 test("without a terminal the example's plan is written only for those who name its step", async t => {
-  const { runner } = await openDesk(t, { manifest: await compileBook(CHECKOUT), plan: null });
+  const { runner } = await openFixture(t, { manifest: await compileBook(CHECKOUT), plan: null });
   const context = { book: CHECKOUT, paths: statePaths(''), json: false };
   const begin = (selection: Partial<Selection>) =>
     firstPlan(runner, { what: [], ...selection }, { lab: false, mayAsk: false }, context);

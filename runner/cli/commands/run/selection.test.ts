@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { CHECK, testBook, testPlan } from '../../../run/testing/book.ts';
-import { openDesk } from '../../../run/testing/desk.ts';
+import { openFixture } from '../../../run/testing/runner-fixture.ts';
 import type { Words } from '../../machine-words.ts';
 import { selectionOf } from './selection.ts';
 
@@ -13,8 +13,8 @@ const book = testBook({
 const twoMachines = testPlan(['etcd', 'control', 'node'], ['node']);
 
 /** Reads words as `kfs run` does; says what would run where, and where destroying is allowed. */
-async function reading(t: Parameters<typeof openDesk>[0], plan: typeof twoMachines | null = twoMachines) {
-  const { runner } = await openDesk(t, { manifest: book, plan });
+async function reading(t: Parameters<typeof openFixture>[0], plan: typeof twoMachines | null = twoMachines) {
+  const { runner } = await openFixture(t, { manifest: book, plan });
   return (words: Partial<Words>, limits: Parameters<typeof selectionOf>[2] = {}) => {
     const { selection, destroy } = selectionOf(runner, { what: [], ...words }, limits);
     const runs = runner.preview(selection).map(({ step, subject }) => `${step}@${subject}`);

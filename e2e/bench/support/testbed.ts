@@ -9,7 +9,7 @@ import { masterArgv } from '../../../runner/machine/argv.ts';
 import { TestSshd } from '../../../runner/machine/testing/sshd.ts';
 import { Page } from './page.ts';
 
-export class Desk implements AsyncDisposable {
+export class Testbed implements AsyncDisposable {
   readonly dir: string;
   readonly sshd: TestSshd;
   /** A shared connection beside the runner's, for plain ssh. */
@@ -25,14 +25,14 @@ export class Desk implements AsyncDisposable {
     this.socket = join(sshd.dir, 'peer');
   }
 
-  static async open(): Promise<Desk> {
-    const desk = new Desk(await TestSshd.start());
-    const { sshd } = desk;
-    desk.#master = spawn('ssh', masterArgv(sshd, desk.socket, 'echo up; exec cat >/dev/null'), {
+  static async open(): Promise<Testbed> {
+    const testbed = new Testbed(await TestSshd.start());
+    const { sshd } = testbed;
+    testbed.#master = spawn('ssh', masterArgv(sshd, testbed.socket, 'echo up; exec cat >/dev/null'), {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
-    await once(desk.#master.stdout!, 'data');
-    return desk;
+    await once(testbed.#master.stdout!, 'data');
+    return testbed;
   }
 
   async startRig(): Promise<void> {

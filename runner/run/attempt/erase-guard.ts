@@ -12,7 +12,11 @@ import { type Looked, wasSilent } from './look.ts';
 const BEGUN: CellStatus[] = ['failed', 'interrupted', 'lost'];
 
 /** Asked when the check before the step does not hold; a verdict when the step may not run for that. */
-export async function spared(core: Core, active: ActiveRun, looked: Looked): Promise<Verdict | undefined> {
+export async function guardErase(
+  core: Core,
+  active: ActiveRun,
+  looked: Looked,
+): Promise<Verdict | undefined> {
   const { step, subject, host, fields } = active;
   if (step.destroys === undefined || fields.mode === 'force') return undefined;
   const { settled } = core.cells().folded({ step: step.id, subject });

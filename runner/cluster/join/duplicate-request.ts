@@ -6,14 +6,14 @@ import { Requests } from '../../install/requests.ts';
 import type { Obstacle } from '../../run/series/rounds.ts';
 
 /** Lasts until the machine has received a config again. */
-export async function rivalOf(folder: string, names: string[]): Promise<Obstacle | undefined> {
+export async function duplicateRequest(folder: string, names: string[]): Promise<Obstacle | undefined> {
   const all = await new Requests(folder).all();
   for (const name of names) {
     const own = all.filter(({ machine }) => machine === name);
     const handed = own.findLast(({ outcome }) => outcome === 'handed out');
-    const rival = handed && own.find(asked => asked.outcome !== 'handed out' && asked.at >= handed.at);
-    if (!rival) continue;
-    const what = `${name}'s config went to ${handed.from}, and ${rival.from} asked for it again at ${rival.at}, so another computer may have ${name}'s host key`;
+    const duplicate = handed && own.find(asked => asked.outcome !== 'handed out' && asked.at >= handed.at);
+    if (!duplicate) continue;
+    const what = `${name}'s config went to ${handed.from}, and ${duplicate.from} asked for it again at ${duplicate.at}, so another computer may have ${name}'s host key`;
     const next = `give ${name} a new host key and arm it again, as "Attackers on your network" in the chapter "Zero touch" describes`;
     return { kind: 'stuck', reason: `${what}: ${next}` };
   }

@@ -1,4 +1,4 @@
-/** Events of a journal, told in a few words, and the cells that follow from them. */
+/** Builds the events of a journal with short calls, and derives the cells from them. */
 import type { Manifest, Step } from '../../book/manifest.ts';
 import type { Cell, JournalEvent, Outcome, RunMode } from '../../events.ts';
 import type { Plan } from '../../plan/plan.ts';
@@ -6,7 +6,7 @@ import { Cells } from '../cells/derive.ts';
 import { History } from '../cells/history.ts';
 import { Book } from '../cells/subjects.ts';
 
-export interface Told {
+export interface RunOptions {
   subject?: string;
   outcome?: Outcome;
   mode?: RunMode;
@@ -15,7 +15,7 @@ export interface Told {
   digest?: string;
 }
 
-export class Story {
+export class TestJournal {
   readonly #events: JournalEvent[] = [];
   readonly #ids = new Map<string, string>();
   #manifest: Manifest;
@@ -30,15 +30,18 @@ export class Story {
   }
 
   /** A run from start to end; without an outcome it goes on. */
-  run(step: string, { subject = 'workstation', outcome, mode = 'run', inputs, digest }: Told = {}): string {
+  run(
+    step: string,
+    { subject = 'workstation', outcome, mode = 'run', inputs, digest }: RunOptions = {},
+  ): string {
     const run = this.start(step, subject, mode, inputs, digest);
     if (outcome)
       this.add({ type: 'run.finished', at: this.#events.length, run, outcome, reason: `it ${outcome}` });
     return run;
   }
 
-  done(step: string, told: Told = {}): string {
-    return this.run(step, { outcome: 'done', ...told });
+  done(step: string, options: RunOptions = {}): string {
+    return this.run(step, { outcome: 'done', ...options });
   }
 
   start(

@@ -11,7 +11,7 @@ import { type StatePaths, statePaths } from '../../state.ts';
 import { createRunner, type RunnerOptions } from '../engine.ts';
 import type { Runner, RunRequest, RunResult } from '../runner.ts';
 
-export interface Desk {
+export interface RunnerFixture {
   runner: Runner;
   paths: StatePaths;
   events: RunEvent[];
@@ -24,7 +24,7 @@ export interface Desk {
   ): Promise<Extract<RunEvent, { type: T }>>;
   status(step: string, subject?: string): string | undefined;
   /** Ends this runner and opens another one in the same directory. */
-  reopen(more?: Partial<RunnerOptions>): Promise<Desk>;
+  reopen(more?: Partial<RunnerOptions>): Promise<RunnerFixture>;
 }
 
 /** A temporary state directory, removed after the test. */
@@ -47,10 +47,10 @@ export const sideMachine = (paths: StatePaths, name: string): Machine =>
     workdir: join(paths.root, 'side', name),
   });
 
-export async function openDesk(
+export async function openFixture(
   t: TestContext,
   options: Partial<RunnerOptions> & { manifest: Manifest },
-): Promise<Desk> {
+): Promise<RunnerFixture> {
   const paths = options.paths ?? stateDir(t);
   const usual = (name: string) => (name === 'workstation' ? null : sideMachine(paths, name));
   const runner = await createRunner({ plan: null, machines: usual, ...options, paths });
@@ -81,7 +81,7 @@ export async function openDesk(
     status: (step, subject = 'workstation') => runner.cell(step, subject)?.status,
     reopen: async more => {
       await runner.close();
-      return openDesk(t, { ...options, paths, ...more });
+      return openFixture(t, { ...options, paths, ...more });
     },
   };
 }
@@ -92,11 +92,11 @@ function requestFor(runner: Runner, step: string, subject: string): RunRequest {
 }
 
 /** Lines of a file in the directory where steps of the workstation run; none while it is not there. */
-export function linesOf(desk: Desk, file: string): string[] {
-  const path = join(desk.paths.work, file);
+export function linesOf(fixture: RunnerFixture, file: string): string[] {
+  const path = join(fixture.paths.work, file);
   return existsSync(path) ? readFileSync(path, 'utf8').trimEnd().split('\n') : [];
 }
 
 /** What a run has printed so far. */
-export const outputOf = (desk: Desk, run: string): string =>
-  Buffer.from(desk.runner.transcript(run).bytes).toString();
+export const outputOf = (fixture: RunnerFixture, run: string): string =>
+  Buffer.from(fixture.runner.transcript(run).bytes).toString();

@@ -86,10 +86,10 @@ parts:
         ends: You have run your first step and seen how the book proves it.
         pages:
           - slug: states
-            title: States
+            title: Step states
             ends: You know what each state means, and what to do when a step fails.
           - slug: by-hand
-            title: Pasting the steps
+            title: Running the steps by hand
             ends: Your terminals are ready to follow the book without the runner.
   - slug: one-machine
     title: One machine
@@ -99,49 +99,49 @@ parts:
         ends: Your workstation is ready, your plan is valid, and the software is there.
         pages:
           - slug: hardware
-            title: "The machine's report"
+            title: The hardware report
             ends: You know your machine's cards, disks, and problems.
           - slug: plan
             title: The plan
             ends: The plan is valid.
           - slug: software
-            title: The software
+            title: Building the software
             ends: The programs for the cluster have the expected digests.
       - slug: roots-of-trust
-        title: Security roots of trust
+        title: Certificate authorities
         ends: You have created and backed up all keys and certificates of your cluster.
         pages:
           - slug: trust-certificates
-            title: "The machines' certificates"
+            title: TLS certificates
             ends: A client with a certificate of the wrong CA is refused.
           - slug: trust-keys
-            title: Keys without certificates
+            title: Other keys and tokens
             ends: A second run changes nothing.
           - slug: trust-backup
-            title: The backup
+            title: Back up the keys
             ends: You can sign certificates without the root key.
       - slug: operating-system
-        title: Operating system bring-up
+        title: The operating system
         ends: Your first machine answers over ssh with the host key that you created.
         pages:
           - slug: os-config
-            title: The config
+            title: Install the machine
             ends: The machine answers ssh with the host key that you pinned.
           - slug: os-refusals
-            title: What the machine rejects
+            title: Test the hardening
             ends: The machine comes back from a reboot with the same settings.
           - slug: os-network
-            title: Over the network instead
+            title: Install over the network
             ends: You know how to install machines without a stick.
       - slug: etcd
-        title: "etcd, the cluster's database"
+        title: Bootstrap etcd
         ends: etcd is healthy and rejects clients without the right certificate.
         pages:
           - slug: etcd-data
-            title: Write and read
+            title: Using etcdctl
             ends: Your data survives a power failure.
           - slug: etcd-members
-            title: More members
+            title: Add etcd members
             ends: Three members keep the same data.
           - slug: etcd-exercises
             title: "Exercises: etcd"
@@ -151,13 +151,13 @@ parts:
         ends: Time, names, containers, images, the firewall, logs, and snapshots all work.
         pages:
           - slug: base-containers
-            title: A container, by hand
+            title: runc and containerd
             ends: containerd runs a container.
           - slug: base-registry
-            title: The registry
+            title: The image registry
             ends: The registry serves images and refuses writes from the network.
           - slug: base-snapshots
-            title: Snapshots of etcd, by the clock
+            title: Scheduled etcd snapshots
             ends: kfs-status reports that all services work.
           - slug: base-exercises
             title: "Exercises: base services"
@@ -167,13 +167,13 @@ parts:
         ends: A block device and a shared file system keep your data.
         pages:
           - slug: ceph-monitor
-            title: The monitor
+            title: Ceph monitor and manager
             ends: The manager is active and its modules work.
           - slug: ceph-disks
-            title: The disks
+            title: OSDs and pools
             ends: The first pool is active and clean.
           - slug: ceph-block-device
-            title: A block device
+            title: RBD and CephFS
             ends: Your data survives a power failure.
           - slug: ceph-exercises
             title: "Exercises: Ceph"
@@ -183,10 +183,10 @@ parts:
         ends: The API server works, and its audit log and encryption are proven.
         pages:
           - slug: control-access
-            title: Your way in
+            title: kubectl and RBAC
             ends: You have admin rights in the cluster.
           - slug: control-managers
-            title: The controller manager
+            title: Controllers and the scheduler
             ends: A pod waits for a node.
           - slug: control-exercises
             title: "Exercises: the control plane"
@@ -196,66 +196,66 @@ parts:
         ends: A pod reaches another by its Service's name.
         pages:
           - slug: node-joining
-            title: How a node joins
+            title: Node TLS bootstrapping
             ends: The approver runs.
           - slug: node-pod-network
-            title: The pod network
+            title: The pod network and CNI
             ends: The firewall rules for pods are loaded.
           - slug: node-kubelet
             title: The kubelet
             ends: The node is ready.
           - slug: node-services
-            title: Services
+            title: Services and cluster DNS
             ends: The cluster’s DNS is available.
           - slug: node-policies
             title: Network policies and metrics
             ends: Metrics arrive from the node.
           - slug: node-proof
-            title: The proof
+            title: Your first Deployment
             ends: A web server in two pods answers again after a reboot.
           - slug: node-exercises
             title: "Exercises: the node"
             ends: You have found and repaired three faults.
       - slug: storage
-        title: Storage
+        title: Persistent storage
         ends: A pod's data outlives the pod.
         pages:
           - slug: storage-database
-            title: A database
+            title: A database on a volume
             ends: The registry keeps its images on Ceph.
           - slug: storage-rights
-            title: Who may change the images
+            title: Protect the registry's files
             ends: The key of a node can’t change an image.
           - slug: storage-one-writer
-            title: One writer
+            title: Enforce ReadWriteOnce
             ends: Only one machine at a time gets a volume with the mode ReadWriteOnce.
           - slug: storage-driver
-            title: A driver for block devices
+            title: A CSI driver for RBD
             ends: Every node can lock and mount a block device.
           - slug: storage-block-class
-            title: The class block
+            title: The block StorageClass
             ends: New claims get block devices.
           - slug: storage-volumes
-            title: Growth, snapshots, and clones
+            title: Resize, snapshot, and clone
             ends: A volume has grown, and a snapshot has brought a file back.
           - slug: storage-move
-            title: Move a claim
+            title: Migrate a PVC
             ends: The database has moved to a block device with its data.
           - slug: storage-exercises
             title: "Exercises: storage"
             ends: You have found and repaired a fault.
       - slug: proof
-        title: Proof
+        title: Test the cluster
         ends: Everything works again after a power failure.
         pages:
           - slug: proof-conformance
-            title: Is it Kubernetes?
+            title: Conformance tests
             ends: The cluster passes conformance tests.
           - slug: proof-recovery
-            title: Recovery
+            title: Recovery from failures
             ends: Everything recovers after a power failure.
           - slug: proof-first-week
-            title: The first week
+            title: Running everyday workloads
             ends: Ordinary programs run, and you know the cure for each refusal.
           - slug: proof-examples
             title: Remove the examples
@@ -268,41 +268,41 @@ parts:
         ends: Three machines are ready and share the work.
         pages:
           - slug: scale-out-address
-            title: An address that moves
+            title: A virtual IP for the API
             ends: The API keeps its address when a machine fails.
           - slug: scale-out-copies
-            title: Three copies
+            title: Ceph replication
             ends: Ceph has three copies of your data.
           - slug: scale-out-files
-            title: How long to wait
+            title: Failover timeouts
             ends: You know how long each part waits for a failed machine, and why.
           - slug: scale-out-pods
-            title: Pods everywhere
+            title: Pod spreading and eviction
             ends: Pods that can bear it soon leave a failed machine.
           - slug: scale-out-volumes
-            title: Volumes that follow
+            title: Volume failover and fencing
             ends: A pod has moved to another machine with its block device.
           - slug: scale-out-ledger
-            title: Keep count
+            title: Measure downtime
             ends: A program on each machine records pauses and lost writes.
           - slug: scale-out-drills
-            title: Switch one off
+            title: High availability drills
             ends: Each machine has failed once, and no data was lost.
           - slug: scale-out-household
-            title: The faults of a household
+            title: Network and power outages
             ends: The switch has restarted and the house has lost its power, and no data was lost.
           - slug: scale-out-fourth
             title: Add or replace a machine
             ends: A fourth machine runs pods and stores data.
       - slug: scale-out-gone
-        title: Take a machine out
+        title: Remove a machine
         ends: The cluster no longer waits for a machine that is gone.
       - slug: zero-touch
-        title: "Zero touch: PXE"
+        title: Zero-touch PXE installation
         ends: You switch on a new machine and do nothing else.
         pages:
           - slug: zero-touch-away
-            title: While your workstation is off
+            title: PXE from the cluster
             ends: A machine joins your cluster while your workstation is off.
   - slug: living-with-it
     title: Living with it
@@ -312,93 +312,93 @@ parts:
         ends: A real application answers at its own name, for every device in your home.
         pages:
           - slug: applications-addresses
-            title: Addresses for Services
+            title: Load balancing with MetalLB
             ends: A Service has an address in your network.
           - slug: applications-door
-            title: The front door
+            title: Ingress and the Gateway API
             ends: The door answers with a certificate that you can verify.
           - slug: applications-names
-            title: Names and trust
+            title: DNS and TLS for your devices
             ends: Your devices find your sites, and trust your CA for one domain.
           - slug: applications-own
-            title: Your own image
+            title: Deploy your own image
             ends: An image of your own runs as a web site.
           - slug: applications-news
-            title: A real application
+            title: Miniflux and PostgreSQL
             ends: You have logged in to Miniflux.
           - slug: applications-drills
-            title: What your sites survive
+            title: Rolling updates under load
             ends: The application has survived a power failure.
           - slug: applications-conformance
-            title: Is it a Gateway?
+            title: Gateway API conformance
             ends: Your build of Traefik has passed the Gateway API's tests for HTTP.
       - slug: backups
         title: Backups
         ends: Your cluster sends a backup to another place every night.
         pages:
           - slug: backups-nightly
-            title: Every night
+            title: Nightly backups
             ends: The first backup is on the target, and kfs-status watches the next ones.
           - slug: backups-faults
             title: When a backup fails
             ends: Four backups have failed, and the earlier ones are intact.
       - slug: restoring
-        title: Restoring
+        title: Restoring files and volumes
         ends: A file and three claims have come back from a backup.
         pages:
           - slug: restoring-application
-            title: The namespace is deleted
+            title: Restore a deleted namespace
             ends: An application has come back from the backup.
       - slug: restoring-etcd
         title: Restoring etcd
         ends: etcd has lost its majority, and works again with all its data.
       - slug: restoring-everything
-        title: Restoring everything
+        title: Disaster recovery
         ends: Last night's backup has become a cluster.
       - slug: alerts
         title: Alerts
         ends: You get a message when something goes bad, and when it's well again.
         pages:
           - slug: alerts-drills
-            title: Wait for the message
+            title: Test the alerts
             ends: Each fault has caused one message.
       - slug: renewal
         title: Renewing certificates
         ends: Every program has a certificate for another year.
       - slug: parts
-        title: Replacing parts
+        title: Replacing hardware
         ends: A new disk has taken the place of a dead one.
       - slug: theft
-        title: After a theft
+        title: Key rotation after a theft
         ends: You know what a thief has, and how to replace every key.
       - slug: shutdown
         title: Shutting down
         ends: All machines have switched themselves off in order, and are back.
       - slug: upgrades
-        title: Upgrades
+        title: Upgrades and rollback
         ends: Kubernetes and the operating system have a new version, and you know the way back.
         pages:
           - slug: upgrades-os
-            title: A new operating system
+            title: Upgrade the operating system
             ends: Each machine has tried a new image, and has kept it.
           - slug: upgrades-drills
-            title: When the new root fails
+            title: Automatic OS rollback
             ends: A machine has gone back to its old root three times, without your help.
       - slug: the-year
-        title: From here on
+        title: Maintenance and next steps
         ends: You know what your cluster needs from you, and when.
   - slug: appendices
     title: Appendices
     numbered: false
     chapters:
       - { slug: since-2015, title: What changed since 2015 }
-      - { slug: dhcp, title: Expanding to the DHCP actor }
+      - { slug: dhcp, title: DHCP and DNS from the cluster }
       - { slug: files-and-ports, title: Files and ports }
       - { slug: times-and-sizes, title: Times and sizes }
       - { slug: glossary, title: Glossary }
       - { slug: cis, title: The CIS benchmark }
       - { slug: shell, title: Shell idioms }
-      - { slug: turns, title: Turns and health tests }
+      - { slug: turns, title: Rolling restarts }
       - { slug: reference, title: Commands and plan fields }
       - { slug: lab, title: The lab }
       - { slug: workstations, title: Other workstations }

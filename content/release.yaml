@@ -14,13 +14,13 @@
     - runner/cli/commands/{start/**,start.ts,build.ts,export.ts}
 - suite: one-machine
   title: One machine
-  tests: A machine with a single disk survives a reboot, a power cut, and parts that are broken on purpose. It passes the conformance tests of the chapter Proof.
+  tests: A machine with a single disk survives a reboot, a power cut, and parts that are broken on purpose. It passes the conformance tests of the chapter Test the cluster.
   source: e2e/book/lab-book.ts
   chapters: &all [before, one-machine, many-machines, living-with-it, appendices]
   uses: [&cis '{content/cis.yaml,runner/cis/**,runner/cli/commands/cis.ts}']
   pins: [kubernetes-e2e, images/e2e]
 - suite: by-hand
-  title: Pasting the steps
+  title: Running the steps by hand
   tests: The steps for one machine work without the runner.
   source: e2e/by-hand/suite.ts
   chapters: &one [before, one-machine]

@@ -137,7 +137,7 @@ export interface NextStep {
   step: string;
   chapter: string;
   page: string;
-  /** `2.4 etcd: Write and read`. */
+  /** `2.4 Bootstrap etcd: Using etcdctl`. */
   title: string;
   /** Absent if the step waits for a plan. */
   cell?: Cell;

@@ -29,7 +29,7 @@ export class KfsCertificates extends HTMLElement {
       'p',
       {},
       'There are no certificates yet. The chapter ',
-      h('a', { href: '/one-machine/roots-of-trust/' }, 'Security roots of trust'),
+      h('a', { href: '/one-machine/roots-of-trust/' }, 'Certificate authorities'),
       ' creates them in ',
       h('code', {}, folder),
       '.',

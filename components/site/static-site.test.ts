@@ -141,7 +141,7 @@ test('the search finds a command’s option and leads to it under the sub-path',
   const page = await open(`${BASE}before/rules/`);
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill('--dry-run first-step');
-  const hit = page.getByRole('dialog').getByRole('option', { name: /: States/ });
+  const hit = page.getByRole('dialog').getByRole('option', { name: /: Step states/ });
   await hit.first().waitFor();
   await hit.first().click();
   await page.waitForURL(url => url.pathname === `${BASE}before/states/`);

@@ -1,4 +1,4 @@
-/** The commands of the page *Pasting the steps*, by their titles. A reader by hand has nothing else. */
+/** The commands of the page *Running the steps by hand*, by their titles. A reader by hand has nothing else. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CHECKOUT } from '../../runner/state.ts';

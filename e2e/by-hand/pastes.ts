@@ -1,4 +1,4 @@
-/** Which step a reader pastes for which machine, by the rules of the page *Pasting the steps*. Pure. */
+/** Which step a reader pastes for which machine, by the rules of the page *Running the steps by hand*. Pure. */
 import { againForNewMachines } from '../../runner/book/growth.ts';
 import type { Step } from '../../runner/book/manifest.ts';
 import type { Plan } from '../../runner/plan/plan.ts';

@@ -16,7 +16,7 @@ export function renderKubeconfig(paths: StatePaths, { name, api }: Plan, server:
     const path = join(paths.pki, file);
     if (existsSync(path)) return path;
     throw new KfsError('pki-refused', `${path} is missing`, {
-      next: 'follow the chapter "Security roots of trust", or restore your keys with `kfs pki restore`',
+      next: 'follow the chapter "Certificate authorities", or restore your keys with `kfs pki restore`',
     });
   };
   const user = `admin@${name}`;

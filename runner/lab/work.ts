@@ -130,7 +130,7 @@ async function ready(lab: Lab, { machines }: { machines: { name: string }[] }): 
   const first = machines[0]?.name ?? '';
   const empty = await isBlank(machinePaths(lab.paths, first).disk(0));
   const how = empty
-    ? 'The chapter Operating system bring-up installs the machine and switches it on. To try a machine at once: kfs --state DIR lab up --image test'
+    ? 'The chapter "The operating system" installs the machine and switches it on. To try a machine at once: kfs --state DIR lab up --image test'
     : `To switch it on yourself: kfs lab power ${first} on`;
   return { ready: `${which}. ${how}` };
 }

@@ -30,10 +30,10 @@ const subject = (id: PartId, title: string, chapter: string, page: string, step:
 });
 
 export const SUBJECTS: Subject[] = [
-  subject('certificates', 'Certificates', 'Security roots of trust', 'roots-of-trust', 'trust-backup'),
-  subject('backups', 'Backups', 'The backup', 'trust-backup', 'trust-backup'),
-  subject('machines', 'Machines', 'Operating system bring-up', 'operating-system', INSTALL_STEP),
-  subject('etcd', 'etcd', 'etcd, the cluster’s database', 'etcd', 'etcd-start'),
+  subject('certificates', 'Certificates', 'Certificate authorities', 'roots-of-trust', 'trust-backup'),
+  subject('backups', 'Backups', 'Back up the keys', 'trust-backup', 'trust-backup'),
+  subject('machines', 'Machines', 'The operating system', 'operating-system', INSTALL_STEP),
+  subject('etcd', 'etcd', 'Bootstrap etcd', 'etcd', 'etcd-start'),
   subject('address', 'The API’s address', 'Base services', 'base-services', 'base-api-address'),
   subject('ceph', 'Ceph', 'Ceph', 'ceph', 'ceph-monitor'),
   subject('kubernetes', 'Nodes and pods', 'Control plane', 'control-plane', 'control-kubeconfig'),

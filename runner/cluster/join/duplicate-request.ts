@@ -14,7 +14,7 @@ export async function duplicateRequest(folder: string, names: string[]): Promise
     const duplicate = handed && own.find(asked => asked.outcome !== 'handed out' && asked.at >= handed.at);
     if (!duplicate) continue;
     const what = `${name}'s config went to ${handed.from}, and ${duplicate.from} asked for it again at ${duplicate.at}, so another computer may have ${name}'s host key`;
-    const next = `give ${name} a new host key and arm it again, as "Attackers on your network" in the chapter "Zero touch" describes`;
+    const next = `give ${name} a new host key and arm it again, as "Attackers on your network" in the chapter "Zero-touch PXE installation" describes`;
     return { kind: 'stuck', reason: `${what}: ${next}` };
   }
   return undefined;

@@ -93,7 +93,7 @@ export function assertFits(root: Root, image: Image): void {
       'refused',
       `${machine} was installed without ${lack}, so it needs a new installation`,
       {
-        next: 'see "Machines without a spare root" on the page "A new operating system"; for the other machines, use --on',
+        next: 'see "Machines without a spare root" on the page "Upgrade the operating system"; for the other machines, use --on',
       },
     );
   const major = (version = '') => /^(?:\d+:)?(\d+)/.exec(version)?.[1];

@@ -44,7 +44,7 @@ const shown = {
   ports: openedPorts(read.manifest),
   loopback: loopbackPorts(read.chapters.map(({ parsed }) => parsed.source)),
   times: readTimes(site.book, read.manifest),
-  requirements: requirementsOf(site.book, read.manifest),
+  requirements: requirementsOf(site.book),
   benchmark: readBenchmark(site.book),
   repository: read.outline.repository,
   sources: Object.fromEntries(read.chapters.map(({ page }) => [page.slug, page.file])),

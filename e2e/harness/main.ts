@@ -1,8 +1,8 @@
 /** What `kfs test` loads when it's called. */
 import { join } from 'node:path';
+import { requirementsOf } from '../../runner/publish/release/requirements.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { type Choice, chooseSuites } from './choose.ts';
-import { readRequirements } from './release.ts';
 import { type RunOptions, runSuites } from './run.ts';
 import { runCommand } from './suite.ts';
 import { SUITES } from './suites.ts';
@@ -11,25 +11,25 @@ import { dueOf, listOf, summaryOf } from './summary.ts';
 /** A report, which can be named like a suite. It counts as no test, because new advisories appear without any change here. */
 const FAULTS = 'faults';
 
-export const listSuites = async (): Promise<string> => listOf(SUITES, await readRequirements());
+export const listSuites = (): string => listOf(SUITES, requirementsOf(CHECKOUT));
 
-/** Runs the suites that haven't passed for the present content, or those of them that are named. */
+/** Runs the suites that this edition hasn't passed, or those of them that are named. */
 export async function runRelease(
   names: string[],
   options: RunOptions,
   signal: AbortSignal,
 ): Promise<boolean> {
   const named = names.length > 0 ? chooseSuites(SUITES, names) : SUITES;
-  const due = async () =>
-    (await readRequirements()).flatMap(({ suite, isMet }) =>
+  const due = () =>
+    requirementsOf(CHECKOUT).flatMap(({ suite, isMet }) =>
       SUITES.filter(({ name }) => name === suite && !isMet),
     );
-  const before = await due();
+  const before = due();
   process.stdout.write(dueOf(before));
   const chosen = before.filter(suite => named.includes(suite));
   if (chosen.length === 0) return before.length === 0;
   const results = await runSuites(chosen, options, signal);
-  const left = await due();
+  const left = due();
   process.stdout.write(`\n${dueOf(left)}${signal.aborted ? '' : summaryOf(results)}`);
   return left.length === 0;
 }

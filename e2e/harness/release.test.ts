@@ -1,40 +1,49 @@
 import assert from 'node:assert/strict';
-import { globSync, mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { execaSync } from 'execa';
 import { PASSES, readPasses } from '../../runner/publish/release/passes.ts';
+import { requirementsOf } from '../../runner/publish/release/requirements.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { testFolder } from '../../software/testing/folder.ts';
-import { hasUncommitted, noteResult, readRequirements } from './release.ts';
+import { hasUncommitted, noteResult, underTest } from './release.ts';
 import { SUITES } from './suites.ts';
 
-test('release.yaml names suites with their sources, and files and chapters that exist', async () => {
-  const requirements = await readRequirements();
-  assert.ok(requirements.length > 0);
-  for (const { suite, source, uses, chapters, pages } of requirements) {
-    const exported = Object.values(await import(join(CHECKOUT, source))).flat();
-    assert.ok(exported.includes(SUITES.find(({ name }) => name === suite)), suite);
-    for (const pattern of [...uses, ...[...chapters, ...pages].map(name => `content/docs/${name}{,.mdx}`)])
-      assert.notDeepEqual(globSync(pattern, { cwd: CHECKOUT }), [], pattern);
-  }
+const git = (checkout: string, ...words: string[]): string =>
+  execaSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...words], { cwd: checkout })
+    .stdout;
+
+test('release.yaml names suites that exist', () => {
+  const required = requirementsOf(CHECKOUT).map(({ suite }) => suite);
+  assert.ok(required.length > 0);
+  assert.deepEqual(
+    required.filter(suite => !SUITES.some(({ name }) => name === suite)),
+    [],
+  );
 });
 
-test('a pass counts only if nothing has failed, and the program is still the same', async t => {
+test('a pass belongs to its edition: it outlasts a change of the code, but not of the version', t => {
   const checkout = testFolder(t);
-  mkdirSync(join(checkout, 'content/docs'), { recursive: true });
-  writeFileSync(
-    join(checkout, 'content/release.yaml'),
-    '- { suite: a, title: A, tests: A, source: e2e/a.ts, chapters: [] }',
-  );
+  const write = (file: string, text: string) => writeFileSync(join(checkout, file), text);
+  const isMet = () => requirementsOf(checkout)[0]!.isMet;
   const result = { name: 'a', passed: 1, failed: 0, skipped: 0, durationMs: 1 };
-  const before = await readRequirements(checkout);
-  await noteResult({ ...result, failed: 1 }, before, checkout);
-  writeFileSync(join(checkout, 'kfs'), '');
-  assert.match(await noteResult(result, before, checkout), /doesn't count/);
-  assert.deepEqual(readPasses(checkout), {});
-  await noteResult(result, await readRequirements(checkout), checkout);
-  assert.ok((await readRequirements(checkout))[0]!.isMet);
+  mkdirSync(join(checkout, 'content'));
+  write('content/release.yaml', '- { suite: a, title: A, tests: A }');
+  write('package.json', '{ "version": "1.0.0" }');
+  assert.deepEqual(underTest(checkout), { edition: '1.0.0' });
+  for (const words of ['init', 'add .', 'commit -m first']) git(checkout, ...words.split(' '));
+  const commit = git(checkout, 'rev-parse', '--short', 'HEAD');
+
+  noteResult({ ...result, failed: 1 }, underTest(checkout), checkout);
+  assert.equal(isMet(), false);
+  noteResult(result, underTest(checkout), checkout);
+  assert.partialDeepStrictEqual(readPasses(checkout), { a: { edition: '1.0.0', commit, minutes: 1 } });
+  write('kfs', '# a comment');
+  assert.equal(isMet(), true);
+  assert.equal(underTest(checkout).commit, `${commit}-dirty`);
+  write('package.json', '{ "version": "1.1.0" }');
+  assert.equal(isMet(), false);
 });
 
 test('a new file is an uncommitted change, and a new pass is none', t => {

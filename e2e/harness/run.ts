@@ -3,11 +3,10 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { formatError } from '../../base/errors.ts';
 import { ensurePackages } from '../../base/host-packages.ts';
-import type { Requirement } from '../../runner/publish/release/requirements.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { beginBeside } from './beside.ts';
 import { WORKSTATION } from './packages.ts';
-import { hasUncommitted, isLong, noteResult, readRequirements } from './release.ts';
+import { hasUncommitted, isLong, noteResult, underTest } from './release.ts';
 import { runSuite, type SuiteResult } from './run-suite.ts';
 import { failure, outputFolder, type Suite } from './suite.ts';
 
@@ -33,7 +32,6 @@ export async function runSuites(
   signal: AbortSignal,
 ): Promise<SuiteResult[]> {
   const deadline = Date.now() + (options.within ?? Infinity) * 60_000;
-  const requirements = suites.some(suite => isNoted(suite, options)) ? await readRequirements() : [];
   const packages = new Set([...WORKSTATION, ...suites.flatMap(({ needs = [] }) => needs)]);
   await ensurePackages([...packages], say).catch(error => say(formatError(error)));
   const results: SuiteResult[] = [];
@@ -44,7 +42,7 @@ export async function runSuites(
       if (signal.aborted) break;
       if (suite.beside && suite !== scope.at(-1) && availableParallelism() > 1 && Date.now() < deadline)
         beside.push(runBeside(suite, options, deadline, signal));
-      else results.push(await runHere(suite, options, deadline, signal, requirements));
+      else results.push(await runHere(suite, options, deadline, signal));
     }
     for (const finish of beside) results.push(await finish());
   }
@@ -56,14 +54,14 @@ async function runHere(
   options: RunOptions,
   deadline: number,
   signal: AbortSignal,
-  requirements: Requirement[],
 ): Promise<SuiteResult> {
   const { only: filter, full, fresh, keep } = options;
   const refusal = options.release && whyNotNow(suite, deadline);
   if (refusal) return { name: suite.name, durationMs: 0, ...failure(`didn't run: ${refusal}`) };
   const context = { output: outputFolder(suite.name), signal, filter, full, fresh: fresh || full, keep };
+  const tested = isNoted(suite, options) && underTest();
   const result = await runSuite(suite, context, deadline);
-  if (isNoted(suite, options) && !signal.aborted) say(await noteResult(result, requirements));
+  if (tested && !signal.aborted) say(noteResult(result, tested));
   return result;
 }
 

@@ -1,7 +1,7 @@
 /** The texts of `kfs test`: the list of suites, and the summary of a run. */
 import { styleText } from 'node:util';
 import { duration } from '../../base/duration.ts';
-import { readPasses } from '../../runner/publish/release/passes.ts';
+import { type Pass, readPasses } from '../../runner/publish/release/passes.ts';
 import type { Requirement } from '../../runner/publish/release/requirements.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { isLong } from './release.ts';
@@ -11,13 +11,20 @@ import type { Counts, Suite } from './suite.ts';
 /** Of a suite's failures. */
 const MOST_NAMED = 20;
 
+const passInWords = (pass: Pass | undefined): string =>
+  pass
+    ? [pass.day, pass.edition && `edition ${pass.edition}`, pass.commit && `commit ${pass.commit}`]
+        .filter(Boolean)
+        .join(', ')
+    : 'no record';
+
 export function listOf(suites: Suite[], requirements: Requirement[]): string {
   const passes = readPasses(CHECKOUT);
   return suites
     .map(suite => {
       const { name, scope, about } = suite;
       const due = requirements.some(one => one.suite === name && !one.isMet) ? ', due for the release' : '';
-      const passed = isLong(suite) || due ? ` (last passed: ${passes[name]?.day ?? 'unknown'}${due})` : '';
+      const passed = isLong(suite) || due ? ` (last passed: ${passInWords(passes[name])}${due})` : '';
       return `${name.padEnd(14)} ${scope.padEnd(5)}  ${about}${passed}\n`;
     })
     .join('');

@@ -26,7 +26,7 @@ export function register(cli: Command): void {
     .addOption(
       new Option(
         '--release',
-        "run the suites of a release that haven't passed for the present content",
+        "run the release suites that the edition in package.json hasn't passed",
       ).conflicts(['scope', 'full', 'with', 'only']),
     )
     .option('--with <suite...>', 'also run these suites')
@@ -34,7 +34,7 @@ export function register(cli: Command): void {
     .option('--within <minutes>', "fail the suites that haven't ended after this time", minutes)
     .option('--only <text>', 'only test files whose path contains this text')
     .option('--keep', 'leave the lab of a suite that runs the book, to look at its machines')
-    .option('--list', 'list the suites, with the day on which each long one last passed')
+    .option('--list', 'list the suites, with the last pass of each long one')
     .addHelpText('after', HELP)
     .action(async (names: string[], flags, command: Command) => {
       const { listSuites, runRelease, runTests } = await import('../../../e2e/harness/main.ts');
@@ -43,7 +43,7 @@ export function register(cli: Command): void {
         return printResult(
           globals(command),
           { suites: SUITES.map(({ name, scope }) => ({ name, scope })) },
-          (await listSuites()).trimEnd(),
+          listSuites().trimEnd(),
         );
       }
       if (globals(command).json) return printVerdict();

@@ -8,11 +8,10 @@ import { CHECKOUT } from '../../state.ts';
 const IMPORT =
   /(?:^|\n)(?:import|export) (?!type\b)[^'";]*?['"](\.{1,2}\/[^'"]+)['"]|\bimport\(\s*['"](\.{1,2}\/[^'"]+)['"]/g;
 
-/** Paths from the checkout of the modules and of all that they import, sorted. The imports of `ends` aren't followed. */
-export function modulesBehind(modules: string[], checkout = CHECKOUT, ends: string[] = []): string[] {
+/** Paths from the checkout of the modules and of all that they import, sorted. */
+export function modulesBehind(modules: string[], checkout = CHECKOUT): string[] {
   const found = new Set(modules);
   for (const module of found) {
-    if (ends.includes(module)) continue;
     const text = readFileSync(join(checkout, module), 'utf8');
     for (const [, still, later] of text.matchAll(IMPORT))
       found.add(relative(checkout, resolve(checkout, dirname(module), (still ?? later)!)));

@@ -257,6 +257,9 @@ parts:
           - slug: proof-first-week
             title: Running everyday workloads
             ends: Ordinary programs run, and you know the cure for each refusal.
+          - slug: proof-debugging
+            title: Why doesn't my pod run?
+            ends: You can find out why a pod fails, and roll back a Deployment.
           - slug: proof-examples
             title: Remove the examples
             ends: You know how to remove everything that only served the lessons.

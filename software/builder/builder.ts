@@ -12,7 +12,7 @@ import { cached, cacheFolder, digestOf, type Report } from './cache.ts';
 import { discard } from './discard.ts';
 import { builderPackages } from './host.ts';
 import { insideArgv, insideEnv, type RunOptions, USER_NAMESPACES } from './inside.ts';
-import { type DebianMirror, debianMirror, sourceLine } from './mirror.ts';
+import { type DebianMirror, debianMirror, explainSecurityArchive, sourceLine } from './mirror.ts';
 import { namespacesDenied } from './namespaces.ts';
 import { ALL_PACKAGES, BACKPORTS, FROM_BACKPORTS, RELEASE } from './packages.ts';
 import { type Finished, run } from './process.ts';
@@ -100,7 +100,7 @@ async function make(draft: string, report: Report, signal?: AbortSignal): Promis
     onLine: meter,
     signal,
     what: 'making the builder',
-  });
+  }).catch(explainSecurityArchive(mirror));
   report({ phase: 'builder', done: 100, total: 100, text: 'the builder is ready' });
 }
 
@@ -109,7 +109,7 @@ export function mmdebstrapArgv(root: string, mirror: DebianMirror, hasBackports:
   const suites = [RELEASE, `${RELEASE}-updates`, ...(hasBackports ? [BACKPORTS] : [])].map(suite =>
     sourceLine(mirror.archive, suite),
   );
-  if (mirror.security) suites.push(sourceLine(mirror.security, `${RELEASE}-security`));
+  suites.push(sourceLine(mirror.security, `${RELEASE}-security`));
   const pin = `Package: ${FROM_BACKPORTS.map(name => `src:${name}`).join(' ')}\\nPin: release n=${BACKPORTS}\\nPin-Priority: 600\\n`;
   return [
     ...['mmdebstrap', '--mode=root', '--variant=minbase', '--format=directory', '--verbose'],

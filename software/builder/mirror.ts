@@ -2,12 +2,13 @@
 
 import { execa } from 'execa';
 import { KfsError } from '../../base/errors.ts';
+import { RELEASE } from './packages.ts';
 
 export interface DebianMirror {
   /** Base of the archive, without a slash at the end. */
   archive: string;
-  /** Base of the security archive, if the host has one. */
-  security?: string;
+  /** Base of the security archive. */
+  security: string;
   /** apt options that the host reaches it through, such as a proxy: `Name "value"`. */
   options: string[];
 }
@@ -26,8 +27,25 @@ export async function debianMirror(env: NodeJS.ProcessEnv = process.env): Promis
   const targets = await execa('apt-get', ['indextargets', '--format', FORMAT]).catch(() => ({ stdout: '' }));
   const own = parseTargets(targets.stdout);
   const told = parseTold(env.KFS_DEBIAN_MIRROR ?? '');
-  return { ...(told ?? own ?? { archive: PUBLIC, security: `${PUBLIC}-security` }), options };
+  // Whatever the reader and the host leave open comes from Debian itself, so security updates are never left out.
+  return { archive: PUBLIC, security: `${PUBLIC}-security`, ...own, ...told, options };
 }
+
+/** The lines of sources.list for everything that goes onto the machines. */
+export const imageSources = ({ archive, security }: DebianMirror): string =>
+  [`${archive} ${RELEASE}`, `${archive} ${RELEASE}-updates`, `${security} ${RELEASE}-security`]
+    .map(source => `deb ${source} main non-free-firmware`)
+    .join('\n');
+
+/** Rethrows a failure of apt. If the security archive is the cause, the error says how to name another one. */
+export const explainSecurityArchive =
+  ({ archive, security }: DebianMirror) =>
+  (error: unknown): never => {
+    if (!(error instanceof KfsError && error.message.includes(`Failed to fetch ${security}/`))) throw error;
+    throw new KfsError(error.code, error.message, {
+      next: `the build needs Debian's security updates. Try again, or name a mirror of them: export KFS_DEBIAN_MIRROR="${archive} http://example.org/debian-security"`,
+    });
+  };
 
 /** The proxy of the host's apt. */
 export const proxyOf = ({ archive, options }: DebianMirror): string | undefined =>

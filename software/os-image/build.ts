@@ -11,8 +11,7 @@ import { aptMeter } from '../builder/apt.ts';
 import { type Builder, ensureBuilder } from '../builder/builder.ts';
 import { cached, cacheFolder, digestOf, type Report } from '../builder/cache.ts';
 import { discard } from '../builder/discard.ts';
-import { type DebianMirror, debianMirror } from '../builder/mirror.ts';
-import { RELEASE } from '../builder/packages.ts';
+import { debianMirror, explainSecurityArchive, imageSources } from '../builder/mirror.ts';
 import { fetchPublished } from '../published/fetch.ts';
 import { isFetched } from '../published/list.ts';
 import { adoptImage, changedImageFiles, listDigests } from './digests.ts';
@@ -121,12 +120,15 @@ export function ensureImagePackages(
     fresh,
     discard,
     make: async draft => {
-      const env = { SOURCES: sourceLines(await debianMirror()) };
+      const mirror = await debianMirror();
+      const env = { SOURCES: imageSources(mirror) };
       const work = { builder, draft, binds: [], env, signal };
       const meter = aptMeter(EXPECTED, (share, text) =>
         report({ phase: 'image', done: share * 69, total: 100, text }),
       );
-      await script('packages.sh', 'installing the packages of the image', work, meter);
+      await script('packages.sh', 'installing the packages of the image', work, meter).catch(
+        explainSecurityArchive(mirror),
+      );
     },
   });
 }
@@ -183,12 +185,4 @@ async function script(name: string, what: string, work: Work, onLine = (_line: s
   } finally {
     await new Promise(resolve => log.end(resolve));
   }
-}
-
-/** The host's own Debian mirror, for the release and its updates. */
-function sourceLines({ archive, security }: DebianMirror): string {
-  const parts = 'main non-free-firmware';
-  const lines = [`deb ${archive} ${RELEASE} ${parts}`, `deb ${archive} ${RELEASE}-updates ${parts}`];
-  if (security) lines.push(`deb ${security} ${RELEASE}-security ${parts}`);
-  return lines.join('\n');
 }

@@ -24,6 +24,7 @@ mmd -i esp.img ::/EFI ::/EFI/BOOT ::/loader ::/loader/entries ::/grub
 # Firmware trusts shim, and shim trusts what Debian has signed. It looks for the next program under GRUB's name.
 put /loaders/shimx64.efi ::/EFI/BOOT/BOOTX64.EFI
 put /loaders/systemd-bootx64.efi ::/EFI/BOOT/grubx64.efi
+put /loaders/mmx64.efi ::/EFI/BOOT/mmx64.efi
 put vmlinuz ::/vmlinuz
 put initrd ::/initrd
 printf 'timeout 0\n' | put - ::/loader/loader.conf

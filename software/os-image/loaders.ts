@@ -8,12 +8,15 @@ import { mkdir } from 'node:fs/promises';
 import { APT_IN_TMP } from '../builder/apt.ts';
 import { ensureBuilder } from '../builder/builder.ts';
 import { cached, cacheFolder, digestOf, type Report } from '../builder/cache.ts';
+import { debianMirror, explainSecurityArchive, imageSources } from '../builder/mirror.ts';
 import { RELEASE } from '../builder/packages.ts';
 
 //#region from
 /** shim looks for the second program under the name `grubx64.efi`, on a disk too. */
 export const LOADERS = {
   'shimx64.efi': { package: 'shim-signed', file: '/usr/lib/shim/shimx64.efi.signed' },
+  // If an earlier Linux has left a request to enroll a key, shim stops unless it finds this program, MokManager.
+  'mmx64.efi': { package: 'shim-helpers-amd64-signed', file: '/usr/lib/shim/mmx64.efi.signed' },
   'grubx64.efi': {
     package: 'grub-efi-amd64-signed',
     file: '/usr/lib/grub/x86_64-efi-signed/grubnetx64.efi.signed',
@@ -27,13 +30,15 @@ export const LOADERS = {
 //#endregion
 
 /** Those that are handed out over the network. */
-export const NETWORK_LOADERS = ['shimx64.efi', 'grubx64.efi', 'undionly.kpxe'] as const;
+export const NETWORK_LOADERS = ['shimx64.efi', 'mmx64.efi', 'grubx64.efi', 'undionly.kpxe'] as const;
 
 /** apt checks the archive's signature; the packages are unpacked, and no script of theirs runs. */
 const FETCH = `
 set -eu
 ${APT_IN_TMP}
-apt-get -qq update
+echo "$SOURCES" > /tmp/apt/sources.list
+echo 'Dir::Etc::SourceList "/tmp/apt/sources.list";' >> "$APT_CONFIG"
+apt-get -qq update --error-on=any
 mkdir /tmp/packages
 cd /tmp/packages
 while [ $# -gt 0 ]; do
@@ -65,9 +70,12 @@ export function ensureLoaders(
       tell(0);
       const binds = [{ from: draft, to: '/out' }];
       await mkdir(draft, { recursive: true });
-      await builder.run(['sh', '-c', FETCH, 'fetch', ...words], {
-        ...{ binds, signal, what: "fetching Debian's boot loaders" },
-      });
+      const mirror = await debianMirror();
+      const env = { SOURCES: imageSources(mirror) };
+      const options = { binds, env, signal, what: "fetching Debian's boot loaders" };
+      await builder
+        .run(['sh', '-c', FETCH, 'fetch', ...words], options)
+        .catch(explainSecurityArchive(mirror));
       tell(1);
     },
   });

@@ -1,6 +1,7 @@
 #!/bin/bash
 # packages.sh: the packages of packages.txt, installed -> /out/root.tar
-# Runs in the builder. SOURCES holds the lines of sources.list, SOURCE_DATE_EPOCH the date of everything.
+# Runs in the builder. SOURCES holds the lines of sources.list, with the security archive. SOURCE_DATE_EPOCH is the date
+# of everything. mmdebstrap fails if it can't reach one of the sources.
 set -euo pipefail
 
 packages=$(sed -e 's/#.*//' -e '/^[[:space:]]*$/d' /src/packages.txt | paste -sd,)

@@ -16,6 +16,7 @@ put() { mcopy -i fat.img "$@"; }
 mmd -i fat.img ::/EFI ::/EFI/BOOT ::/loader ::/loader/entries ::/grub
 put /loaders/shimx64.efi ::/EFI/BOOT/BOOTX64.EFI
 put /loaders/systemd-bootx64.efi ::/EFI/BOOT/grubx64.efi
+put /loaders/mmx64.efi ::/EFI/BOOT/mmx64.efi
 put -s "${files[@]}" ::/
 date +%s | put - ::/made
 printf 'timeout 0\n' | put - ::/loader/loader.conf

@@ -16,6 +16,7 @@ import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { ensureBuilder } from '../builder/builder.ts';
 import { namespacesDenied } from '../builder/namespaces.ts';
+import { ensureLoaders } from './loaders.ts';
 import { hasInstalled, makeStick, verifyStick } from './stick.ts';
 
 const denied = process.getuid?.() === 0 ? undefined : namespacesDenied(['--user', '--map-auto']);
@@ -40,6 +41,16 @@ describe('a stick', { skip: denied?.why ?? false, timeout: 900_000 }, () => {
   test('holds the image and the configs, and is for its owner only', async () => {
     assert.deepEqual(await verifyStick(at('stick.img'), folder, machines), []);
     assert.equal(statSync(at('stick.img')).mode & 0o777, 0o600);
+  });
+
+  test("has MokManager beside shim, which can't go on without it on some used PCs", async () => {
+    const same =
+      'mcopy -n -i /stick/stick.img@@2M ::/EFI/BOOT/mmx64.efi - | cmp - /loaders/mmx64.efi && echo same';
+    const binds = [
+      { from: folder, to: '/stick' },
+      { from: await ensureLoaders(), to: '/loaders' },
+    ];
+    assert.equal((await (await ensureBuilder()).run(['sh', '-c', same], { binds })).output, 'same\n');
   });
 
   test('is outdated when the plan shares the disk with Ceph, which changes no config', async () => {

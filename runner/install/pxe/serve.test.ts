@@ -16,7 +16,7 @@ interface Scene {
   kernelBefore: string;
   armed: string[];
   other: string[];
-  files: Record<'shim' | 'grub' | 'first' | 'start' | 'kernel' | 'outside', string>;
+  files: Record<'shim' | 'mokManager' | 'grub' | 'first' | 'start' | 'kernel' | 'outside', string>;
   afterwards: string[];
   welcome: string[];
   kernelOfWelcome: string;
@@ -62,6 +62,7 @@ describe('a machine that starts from the network', { skip: noWire, timeout: 300_
   test('finds its boot loader, the script for it, and the installer', () => {
     const { shim, grub, first, start, kernel, outside } = scene.files;
     assert.equal(shim, 'this is shimx64.efi');
+    assert.equal(scene.files.mokManager, 'this is mmx64.efi');
     assert.match(
       grub,
       /^source \(http,10\.77\.0\.2:8081\)\/expected\/\$net_default_mac\/grub\.cfg\nexit 1$/m,

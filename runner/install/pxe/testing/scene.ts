@@ -71,6 +71,7 @@ const armed = await firmware(LONG_MS, ...['7', '9', '0', '0/ipxe', '7/ipxe'].map
 const other = await firmware(SHORT_MS, `${N2}/7`);
 const files = {
   shim: await fetched('tftp://10.77.0.2/shimx64.efi'),
+  mokManager: await fetched('tftp://10.77.0.2/mmx64.efi'),
   grub: await fetched('tftp://10.77.0.2/grub/grub.cfg'),
   first: await at('first.ipxe'),
   start: await at(`expected/${N1}/start.ipxe`),

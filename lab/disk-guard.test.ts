@@ -1,6 +1,6 @@
 /** What the installer does to a disk that is not empty: the book's own image, on a machine that starts in seconds. */
 import assert from 'node:assert/strict';
-import { mkdtemp, rm, stat } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
@@ -50,13 +50,12 @@ describe('the installer', { skip: noLab, timeout: 3_600_000 }, () => {
     assert.equal(await changed(disk()), before);
   });
 
-  test('erases it when the plan says so', async () => {
-    const said = await installFrom(
-      lab,
-      'n1',
-      await stickFor(plan.machines[0]!, folder, { erase: true, osd: true }),
-    );
-    assert.match(said, /erasing \/dev\/ubda, because the plan says so/);
+  test('erases it when the plan says so, and takes the host key off the stick', async () => {
+    const stick = await stickFor(plan.machines[0]!, folder, { erase: true, osd: true });
+    const hostKey = (await readFile(join(folder, 'host'))).toString('base64');
+    assert.ok((await readFile(stick)).includes(hostKey));
+    assert.match(await installFrom(lab, 'n1', stick), /erasing \/dev\/ubda, because the plan says so/);
+    assert.ok(!(await readFile(stick)).includes(hostKey), "the stick's raw bytes still hold the host key");
     await start(lab, 'n1');
     const login = await loginOf(lab, 'n1', folder);
     assert.equal(await login('systemctl is-system-running --wait'), 'running');

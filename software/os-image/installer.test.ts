@@ -52,3 +52,30 @@ test('the installer goes on only when the kernel has read the new partitions', (
     "the partitions of /dev/sda didn't appear",
   ]);
 });
+
+test('the config is overwritten in place before it leaves the stick', () => {
+  const installer = readFileSync(join(FOLDER, 'kfs-install.sh'), 'utf8');
+  const functions = installer.match(/^(erase_config|leave_stick)\(\) \{$[\s\S]*?^\}$/gm)!.join('\n');
+  // A second link to the file shows what stays in its blocks.
+  const left = bash(`stick=$(mktemp -d) mac=m; trap 'rm -r "$stick"' EXIT; cd "$stick"; mkdir machines
+    echo 'host key' >machines/m.ign; ln machines/m.ign blocks
+    say() { :; }; sync() { :; }; umount() { :; }; sleep() { :; }; systemctl() { :; }
+    ${functions.replaceAll('/run/stick', '.')}
+    leave_stick; erase_config; ls machines; tr -d '\\0' <blocks`);
+  assert.equal(left, 'm.done');
+});
+
+test('a disk is named by its serial number, or else by its port', () => {
+  const named = (serials: string, links: string) =>
+    bash(`dev=$(mktemp -d); trap 'rm -r "$dev"' EXIT; cd "$dev"; mkdir by-serial by-path; touch sda
+      for link in ${links}; do ln -s ../sda "$link"; done
+      eval "$(declare -f permanent_name | sed 's,/dev/disk/,,g')"
+      lsblk() { printf '${serials}' | if [[ $* == *sda ]]; then sed 1q; else cat; fi; }; udevadm() { echo ata-1.0; }
+      permanent_name sda`);
+  const both = 'by-serial/S by-path/ata-1.0';
+  assert.equal(named('0 S\\n0 T\\n', both), 'by-serial/S');
+  assert.equal(named('0 S\\n1 S\\n', both), 'by-serial/S', "an eMMC's read-only boot areas share its number");
+  assert.equal(named('0 S\\n0 S\\n', both), 'by-path/ata-1.0');
+  assert.equal(named('0 S,1\\n', 'by-serial/S,1 by-path/ata-1.0'), 'by-path/ata-1.0');
+  assert.equal(named('0 \\n', ''), 'sda');
+});

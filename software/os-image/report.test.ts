@@ -6,6 +6,7 @@ import { execaSync } from 'execa';
 const MODULE = join(import.meta.dirname, 'dracut/35kfs');
 const CARD = { mac: '52:54:00:00:00:01', driver: 'e1000e', link: '1', speed: '1000' };
 const SSD = { size: 256 * 2 ** 30, 'log-sec': 512, rota: false, rm: false, tran: 'nvme', model: 'Disk' };
+const PORT = '/dev/disk/by-path/pci-0000:00:17.0-ata-1.0';
 
 const disk = (lsblk = {}, more = {}) => ({
   path: '/dev/disk/by-serial/S1',
@@ -41,7 +42,12 @@ test('a sound machine has no problem, and what is unknown says so', () => {
   assert.match(screen(silent), /BIOS, Secure Boot off, clock unknown.*e1000e, link.*SMART unknown/s);
 });
 
-test('each problem comes alone, and with its cure', () => {
+test("a disk without a serial number can't be confirmed for erasing", () => {
+  for (const path of ['/dev/sda', PORT])
+    assert.match(screen({ disks: [disk({}, { empty: '', path })] }), /unknown contents.*empty it yourself/s);
+});
+
+test('each problem comes alone, and with its fix', () => {
   const cases: [object, RegExp][] = [
     [{ memory: '2000000' }, /at least 4 GiB/],
     [{ cards: [] }, /no wired network card/],
@@ -53,7 +59,11 @@ test('each problem comes alone, and with its cure', () => {
     [{ disks: [disk({ rota: true })] }, /etcd waits/],
     [{ disks: [disk({ 'log-sec': 4096 })] }, /only as a data disk/],
     [{ disks: [disk({ children: [{ fstype: 'BitLocker' }] }, { empty: '' })] }, /BitLocker.*erase=S1/s],
-    [{ disks: [disk({}, { empty: '', path: '/dev/sda' })] }, /unknown contents.*empty it yourself/s],
+    [{ disks: [disk({}, { path: '/dev/sda' })] }, /can change at each boot/],
+    [{ disks: [disk({}, { path: PORT })] }, /leave the disk at this port/],
+    [{ disks: [disk({ size: 16e9 })] }, /no disk is large enough/],
+    [{ disks: [disk({ size: 32 * 2 ** 30 })] }, /no room for Ceph.*40 GiB/s],
+    [{ disks: [disk({ size: 24e9 }), disk({ size: 16e9 })] }, /too small for OS upgrades.*28 GiB/s],
     [{ log: 'ahci: Found 1 remapped NVMe devices.' }, /AHCI/],
     [{ controllers: [{ id: '0x1000:0x0060', class: '0x010400', driver: 'megaraid_sas' }] }, /HBA mode/],
     [{ controllers: [{ id: '0x10ec:0x8127', class: '0x020000', driver: '' }] }, /10ec:8127 has no driver/],

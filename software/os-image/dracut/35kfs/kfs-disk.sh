@@ -2,6 +2,17 @@
 # kfs-disk: which disk is meant, and may it be erased? Functions of kfs-install, which has `machine`, the machine's name
 # in the plan, and `config`, the file of its config.
 
+# The sizes that make a disk usable. The report, the plan, and zero touch read the same file.
+limit() { jq --exit-status ".$1" "${BASH_SOURCE[0]%/*}/disk-limits.json"; }
+
+# The disks that can be written to, except the report stick and card readers without a card.
+own_disks() {
+  local disk
+  for disk in $(lsblk --nodeps --noheadings --paths --output NAME,TYPE,RO | awk '$2 == "disk" && $3 == 0 { print $1 }'); do
+    if [[ -z $(partition_of "$disk" KFS-REPORT) ]] && blockdev --getsz "$disk" &>/dev/null; then echo "$disk"; fi
+  done
+}
+
 # Every disk with what tells it from the others, for whoever has to correct the plan.
 list_disks() {
   lsblk --nodeps --noheadings --paths --output NAME,SIZE,MODEL,SERIAL | sed 's/^/  /'
@@ -19,15 +30,16 @@ describe_disk() {
   done
 }
 
-# The name with the serial number is the disk's own, unless another disk has the same number, as cheap ones may.
+# The name with the serial number is the disk's own, unless another disk has the same number, as cheap ones may. The
+# next best name is that of its port. The kernel's name comes last, because it can change at each boot.
 permanent_name() {
-  local name serial
-  serial=$(lsblk --nodeps --noheadings --raw --output SERIAL "$1")
-  if (($(lsblk --nodeps --noheadings --raw --output SERIAL | grep --count --line-regexp --fixed-strings -- "$serial") == 1)); then
-    for name in /dev/disk/by-serial/*; do
-      if [[ $name -ef $1 ]]; then echo "$name" && return; fi
-    done
+  local name names=() serials=(lsblk --nodeps --noheadings --raw --output "RO,SERIAL")
+  if (($("${serials[@]}" | grep --count --line-regexp --fixed-strings -- "$("${serials[@]}" "$1")") == 1)); then
+    names=(/dev/disk/by-serial/*)
   fi
+  for name in "${names[@]}" "/dev/disk/by-path/$(udevadm info --query=property --property=ID_PATH --value "$1")"; do
+    if [[ $name -ef $1 && $name != *[^A-Za-z0-9/_.:+@#=-]* ]]; then echo "$name" && return; fi
+  done
   echo "$1"
 }
 
@@ -69,7 +81,7 @@ root_ca() {
 # system's. Containers get a fifth of the rest, and at least 8 GiB. A later installation must arrive at the same number.
 osd_start() {
   local rest=$((($1 >> 30) - 19))
-  ((rest >= 21)) && echo $(((12 + (rest > 40 ? rest / 5 : 8)) << 21))
+  (($1 >> 30 >= $(limit sharedGiB))) && echo $(((12 + (rest > 40 ? rest / 5 : 8)) << 21))
 }
 
 # Whether the disk has no partition of Ceph, or one that begins at this sector.

@@ -43,6 +43,7 @@ from_stick() {
   [[ -w /run/stick ]] || fail "the stick is read-only, so the installer can't take the host key off it"
   wait_for 60 "a network card of the plan" find_mac || fail "the stick has no config for this machine's network cards ($(cards | tr '\n' ' '))"
   if [[ -f /run/stick/machines/$mac.done ]]; then
+    erase_config
     say "this machine was already installed from this stick. Remove the stick and switch the machine on"
     sync
     systemctl poweroff --force
@@ -64,11 +65,18 @@ find_mac() {
   false
 }
 
-# The config is on the disk now, so it goes from the stick: one that is lost later gives no host key away.
+# The config contains the host key. FAT leaves the bytes of a deleted file in place, so they are overwritten first.
+erase_config() {
+  local file=/run/stick/machines/$mac.ign
+  if [[ -e $file ]]; then shred --iterations=1 --zero --remove=unlink "$file"; fi
+  sync -f /run/stick
+}
+
+# The mark is saved first, so that a power cut can't make the next start install an overwritten config.
 leave_stick() {
   date -u +%FT%TZ >"/run/stick/machines/$mac.done"
-  rm -f "/run/stick/machines/$mac.ign"
   sync -f /run/stick
+  erase_config
   umount /run/stick
   say "done. Remove the stick, then switch the machine on"
   sleep 1
@@ -86,7 +94,7 @@ from_workstation() {
   umask 077
   mkdir -p /run/kfs
   job=/run/kfs/job
-  # The workstation's time, from whoever answers there: without it the certificate that proves him may not be valid yet.
+  # The time comes first, unverified: with a clock that is behind, the workstation's certificate isn't valid yet.
   date=$(curl --silent --show-error --insecure --head --connect-timeout 10 --retry 20 --retry-delay 3 \
     --retry-connrefused "$url" | sed -n 's/^[Dd]ate: //p' | tr -d '\r') || fail "$nobody"
   /usr/sbin/kfs-clock "$(date --date="$date" +%s)"
@@ -157,15 +165,19 @@ if [[ -n $serial ]] && stty --file="/dev/$serial" 115200 clocal 2>/dev/null; the
 wait_for 180 "the disk $planned" test -b "$planned" || fail "there is no disk $planned. The disks are: $(echo && list_disks)"
 disk=$(realpath "$planned")
 [[ $want =~ ^[0-9a-f]{64}$ ]] || fail "the $from has no digest of the image"
-[[ $(blockdev --getsize64 "$disk") -ge $size ]] || fail "$disk is smaller than the image"
-[[ $(blockdev --getss "$disk") == 512 ]] ||
-  fail "$disk has sectors of $(blockdev --getss "$disk") bytes, but this system can only start from sectors of 512 bytes. Use another disk, or change the format (nvme format --lbaf) if the disk supports both"
+
+bytes=$(blockdev --getsize64 "$disk")
+partitions_mib=$(jq '[0, .storage.disks[]?.partitions[]?.sizeMiB] | add' "$config")
+((bytes >= size + (partitions_mib << 20))) ||
+  fail "$disk is too small for the image and the partitions in the config. Use a disk of $(limit upgradableGiB) GiB or more"
+[[ $(blockdev --getss "$disk") == "$(limit bootSectorBytes)" ]] ||
+  fail "$disk has sectors of $(blockdev --getss "$disk") bytes, but this system can only start from sectors of $(limit bootSectorBytes) bytes. Use another disk, or change the format (nvme format --lbaf) if the disk supports both"
 
 [[ -z $(partition_of "$disk" KFS-STICK) ]] || fail "$disk is the stick itself. The disks are: $(echo && list_disks)"
 
 osd=
 if [[ $(value_of osd) == yes ]]; then
-  osd=$(osd_start "$(blockdev --getsize64 "$disk")") || fail "$disk is too small for both the system and Ceph, which need 40 GiB"
+  osd=$(osd_start "$bytes") || fail "$disk is too small for both the system and Ceph, which need $(limit sharedGiB) GiB"
 fi
 
 keep=no
@@ -211,8 +223,10 @@ sgdisk --move-second-header "$disk" >/dev/null 2>&1
 sgdisk --randomize-guids "$disk" >/dev/null 2>&1
 # Room that nobody can make later, at the end of the disk, so that etcd's partition stays where it was: a second root for
 # updates, and a place for Ceph's monitor. A small disk needs it for containers.
-if [[ $(blockdev --getsize64 "$disk") -ge $((28 << 30)) ]]; then
+if ((bytes >> 30 >= $(limit upgradableGiB))); then
   sgdisk --new=7:-4G:0 --change-name=7:monitor --new=6:-3G:0 --change-name=6:root-b "$disk" >/dev/null
+else
+  say "$disk has less than $(limit upgradableGiB) GiB, so it gets no partitions for OS upgrades and for Ceph's monitor"
 fi
 if [[ -n $osd ]]; then sgdisk --new="8:$osd:0" --change-name=8:osd "$disk" >/dev/null; fi
 blockdev --flushbufs "$disk"

@@ -1,9 +1,14 @@
-# From the facts that kfs-report has collected to the report, with a cure for each problem.
+# From the facts that kfs-report has collected to the report, with a fix for each problem.
+
+import "disk-limits" as $limits;
 
 def number: if test("^[0-9]+$") then tonumber else null end;
 def gib: . / 1073741824 * 10 | round / 10;
 def problem($what; $next): { what: $what, next: $next };
-def has_serial: .path | startswith("/dev/disk/");
+def has_serial: .path | startswith("/dev/disk/by-serial/");
+def limit: $limits::limits[0];
+def holds($gib): .size >= $gib * 1073741824;
+def boots: .sector == limit.bootSectorBytes;
 
 def disk: (.lsblk | fromjson | .blockdevices[0]) as $found | {
   path, model: ($found.model // ""), size: $found.size, sector: $found["log-sec"], turns: $found.rota,
@@ -15,10 +20,24 @@ def disk: (.lsblk | fromjson | .blockdevices[0]) as $found | {
 def disk_problems:
   (select(.smart == "failing") | problem("\(.path) expects to fail (SMART)"; "replace it")),
   (select(.removable) | problem("\(.path) is removable or on USB"; "use a built-in disk, or name this one in the plan yourself")),
-  (select(.sector != 512) | problem("\(.path) has sectors of \(.sector) bytes"; "use it only as a data disk")),
+  (select(boots | not) | problem("\(.path) has sectors of \(.sector) bytes"; "use it only as a data disk")),
+  (select((has_serial or .removable) | not) | problem("\(.path) has no serial number of its own";
+    if .path | startswith("/dev/disk/") then "leave the disk at this port, because the plan names it by the port"
+    else "this name can change at each boot, so use another disk, or set a serial number in the hypervisor" end)),
   (select((.empty or .removable) | not) | problem("\(.path) isn't empty";
     if has_serial then "if you need nothing on it, confirm its serial number: erase=\(.path | sub(".*/"; ""))"
-    else "it has no serial number of its own, so empty it yourself, with wipefs and dd" end));
+    else "empty it yourself, with wipefs and dd" end));
+
+# Whether the disks together have room for the system and for Ceph. A disk that isn't empty counts, as it can be erased.
+def room_problems:
+  map(select((.removable or .smart == "failing") | not)) | ((map(select(boots)) | max_by(.size)) // empty) as $system |
+  if $system | holds(limit.systemGiB) | not then
+    problem("no disk is large enough for the system"; "install an SSD of 64 GB or more")
+  elif map(select(holds(limit.dataGiB))) | length < 2 and ($system | holds(limit.sharedGiB) | not) then
+    problem("there is no room for Ceph"; "add a disk of \(limit.dataGiB) GiB or more, or use one of \(limit.sharedGiB) GiB or more")
+  elif $system | holds(limit.upgradableGiB) | not then
+    problem("the system disk is too small for OS upgrades"; "use one of \(limit.upgradableGiB) GiB or more")
+  else empty end;
 
 def problems($facts):
   (select(.memory < 3500 * 1048576) | problem("there is too little memory"; "install at least 4 GiB")),
@@ -28,6 +47,7 @@ def problems($facts):
     problem("\(.mac) has only \(.speed) Mbit/s"; "try another cable, or another port of the switch")),
   (select(.disks == []) | problem("there is no disk"; "check its cables, and choose AHCI in the firmware")),
   (.disks[] | disk_problems),
+  (.disks | room_problems),
   (select(.disks != [] and all(.disks[]; .turns)) |
     problem("no disk says that it's an SSD"; "use one for the system, because etcd waits for each write")),
   (select(.raid) | problem("a RAID controller may hide disks and their SMART";

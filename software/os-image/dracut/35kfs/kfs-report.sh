@@ -25,12 +25,6 @@ cards() {
   done
 }
 
-own_disks() {
-  local disk
-  for disk in $(lsblk --nodeps --noheadings --paths --output NAME,TYPE,RO | awk '$2 == "disk" && $3 == 0 { print $1 }'); do
-    if [[ -z $(partition_of "$disk" KFS-REPORT) ]] && blockdev --getsz "$disk" &>/dev/null; then echo "$disk"; fi
-  done
-}
 has_disk() { [[ -n $(own_disks) ]]; }
 
 disks() {

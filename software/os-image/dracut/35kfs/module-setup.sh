@@ -12,13 +12,14 @@ installkernel() {
 install() {
   inst_multiple cut seq head awk grep cat sleep curl zstd sfdisk sgdisk e2fsck sha256sum tee mkfifo dd sed sync \
     blockdev blkdiscard mount umount modprobe lsblk udevadm usermod useradd groupadd cmp od mv rm \
-    date stat sort tr ls cp chmod journalctl test realpath mountpoint base64 wipefs jq dmesg hwclock efibootmgr stty
+    date stat sort tr ls cp chmod journalctl test realpath mountpoint base64 wipefs jq dmesg hwclock efibootmgr stty shred
 
   # The installer; over the network it asks for its address as the system will, so that it gets the same one.
   inst_script "$moddir/kfs-install.sh" /usr/sbin/kfs-install
   inst_script "$moddir/kfs-clock.sh" /usr/sbin/kfs-clock
   inst_script "$moddir/kfs-consoles.sh" /usr/sbin/kfs-consoles
   inst_simple "$moddir/kfs-disk.sh" /usr/lib/kfs/kfs-disk.sh
+  inst_simple "$moddir/disk-limits.json" /usr/lib/kfs/disk-limits.json
   inst_simple "$moddir/kfs-wait.sh" /usr/lib/kfs/kfs-wait.sh
   inst_multiple /etc/systemd/network/{90-dhcp.network,50-e1000e.link}
   for unit in kfs-{install,report}.{service,target} kfs-network.service; do
@@ -59,7 +60,7 @@ install() {
   printf '[Service]\nEnvironment=IGNITION_WRITE_AUTHORIZED_KEYS_FRAGMENT=false\n' \
     >"$initdir/$systemdsystemunitdir/ignition-files.service.d/keys.conf"
 
-  # Who stands before a machine that did not get further should see why.
+  # If the boot fails, the screen shows why.
   for unit in emergency dracut-emergency; do
     mkdir -p "$initdir/$systemdsystemunitdir/$unit.service.d"
     printf '[Service]\nExecStartPre=-/bin/sh -c "journalctl --boot --no-pager --output=cat --priority=warning --lines=30 | kfs-consoles"\n' \

@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { satteri } from '@astrojs/markdown-satteri';
 import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
+import { exerciseOrder } from './components/build/exercise-order.ts';
+import { firstHardening } from './components/build/hardening.ts';
 import { baseLinks, bookSteps, stepsPlugin } from './components/build/integration.ts';
 import { searchIndex } from './components/build/search-index.ts';
 import { printRoute } from './components/print/route.ts';
@@ -69,7 +71,12 @@ export default defineConfig({
   trailingSlash: 'always',
   markdown: {
     processor: satteri({
-      mdastPlugins: [stepsPlugin({ book: site.book }), termsPlugin(glossary), baseLinks(site.base)],
+      mdastPlugins: [
+        stepsPlugin({ book: site.book, hardening: firstHardening(read.manifest.steps) }),
+        exerciseOrder,
+        termsPlugin(glossary),
+        baseLinks(site.base),
+      ],
       hastPlugins: [inlineCode, tables],
     }),
   },
@@ -95,6 +102,7 @@ export default defineConfig({
         'step',
         'exercise',
         'listing',
+        'fold',
         'term',
         'trouble',
         'picture',

@@ -3,6 +3,7 @@
  * nothing is asked of anyone.
  */
 import { h } from './dom.ts';
+import { watchFolds } from './folds.ts';
 import { KfsChapter } from './kfs-chapter.ts';
 import { KfsLink } from './kfs-link.ts';
 import { KfsRing } from './kfs-ring.ts';
@@ -54,6 +55,7 @@ function start(): void {
   watchSite();
   watchRestart(token);
   watchLab();
+  watchFolds();
   define({ 'kfs-ring': KfsRing, 'kfs-chapter': KfsChapter, 'kfs-link': KfsLink, 'kfs-step': KfsStep });
   for (const [tag, load] of Object.entries(PAGES)) {
     if (document.querySelector(tag)) void load().then(define);

@@ -4,17 +4,8 @@
  */
 import type { Step } from '../../runner/book/manifest.ts';
 import type { Note } from '../../runner/book/notes.ts';
+import { element, type PageNode, text } from './nodes.ts';
 import { hintWords, noticeWords, recordWords, type StepRecord, whereWords } from './words.ts';
-
-/** The nodes that are made here: Sätteri renders `hName` as the element and `hProperties` as its attributes. */
-export interface PageNode {
-  type: string;
-  lang?: string;
-  meta?: string | null;
-  value?: string;
-  children?: PageNode[];
-  data?: { hName: string; hProperties?: Record<string, string> };
-}
 
 /** How a step looks. Nothing of this is in its digest. */
 export interface Display {
@@ -23,6 +14,8 @@ export interface Display {
   /** The text talks about the output, so it's open. That of a read-only step always is. */
   output: boolean;
   notes: Note[];
+  /** The lines that repeat an earlier step's hardening block, from 0. */
+  repeats?: { step: string; lines: number[] };
 }
 
 export function stepElement(
@@ -50,7 +43,10 @@ export function stepElement(
 }
 
 /** The notes follow the whole text, and `styles/listing.css` shows each above its lines. */
-function listingOf(step: Step, { frame, notes }: Display): PageNode {
+function listingOf(step: Step, { frame: title, notes, repeats }: Display): PageNode {
+  const frame = repeats
+    ? `${title} repeats="${repeats.step}" repeated="${repeats.lines.join()}"`.trim()
+    : title;
   if (notes.length === 0) return code(step.text, frame);
   const lines = step.text.split('\n');
   const items = notes.map(({ line, content }) =>
@@ -117,11 +113,14 @@ function outputOf(step: Step, record: StepRecord | undefined, open: boolean): Pa
       element('summary', {}, [text('What it printed in the recorded run')]),
       // On a phone it scrolls, so that its columns stay in line, and so the keyboard must reach it.
       element('pre', { tabindex: '0', style: `--columns:${columnsOf(record.output)}` }, [
-        element('samp', {}, [text(record.output)]),
+        element('samp', {}, verbatim(record.output)),
       ]),
     ]),
   ];
 }
+
+/** Markdown drops the spaces around a line break within a text node, so each line and each break is a node of its own. */
+const verbatim = (output: string): PageNode[] => output.split(/(\n)/).filter(Boolean).map(text);
 
 /** With more columns, the type would become too small. Such lines wrap instead. */
 const MOST_COLUMNS = 134;
@@ -136,11 +135,3 @@ const code = (source: string, meta = ''): PageNode => ({
   meta: meta || null,
   value: source.replace(/\n$/, ''),
 });
-
-const element = (hName: string, hProperties: Record<string, string>, children: PageNode[]): PageNode => ({
-  type: 'bookElement',
-  data: { hName, hProperties },
-  children,
-});
-
-const text = (value: string): PageNode => ({ type: 'text', value });

@@ -127,12 +127,20 @@ test('the recorded run is shown for its own text only', () => {
   const record = (entries: object): void =>
     writeFileSync(join(book, 'content', 'record.json'), JSON.stringify({ format: 1, steps: entries }));
   record({
-    go: { digest: steps[0]!.digest, durationMs: 2100, subject: 'm1', output: 'made <it>\n' },
+    go: {
+      digest: steps[0]!.digest,
+      durationMs: 2100,
+      subject: 'm1',
+      output: ' made <it>:  \n    indented\n\n\ttoo\n',
+    },
     drill: { digest: 'older', durationMs: 5, subject: 'm1', output: 'secret of old' },
   });
   const html = render(CHAPTER);
   assert.match(html, /Took 2\.1(\u00a0|&nbsp;)s in the recorded run\./);
-  assert.match(html, /<details class="kfs-output"[^>]*>.*<samp>made &lt;it&gt;\n<\/samp>/s);
+  assert.match(
+    html,
+    /<details class="kfs-output"[^>]*>.*<samp> made &lt;it&gt;: {2}\n {4}indented\n\n\ttoo\n<\/samp>/s,
+  );
   assert.match(html, /The recorded run used an older text of this step\./);
   assert.ok(!html.includes('secret of old'));
   writeFileSync(join(book, 'content', 'record.json'), '{}');

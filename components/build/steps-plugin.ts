@@ -4,25 +4,29 @@
  * notes are taken from where they stand and put into their step.
  */
 import { fileURLToPath } from 'node:url';
-import { defineMdastPlugin, type MdastPluginEntry } from 'satteri';
+import { defineMdastPlugin, type MdastNode, type MdastPluginEntry } from 'satteri';
 import { formatError } from '../../base/errors.ts';
 import { compileChapter } from '../../runner/book/chapter.ts';
 import { BookError } from '../../runner/book/finding.ts';
 import type { Step } from '../../runner/book/manifest.ts';
 import { parseMeta } from '../../runner/book/meta.ts';
 import { placeNotes } from '../../runner/book/notes.ts';
+import { type Fold, foldElement, foldsByItself } from './fold.ts';
+import { type Hardening, repeatedLines } from './hardening.ts';
+import type { PageNode } from './nodes.ts';
 import { readRecord } from './record.ts';
 import { type Display, stepElement } from './step-element.ts';
 
 export interface StepsPluginOptions {
   /** Folder of the book; for `content/record.json`. */
   book: string;
+  hardening?: Hardening;
 }
 
 /** For `satteri({ mdastPlugins: [stepsPlugin({ book })] })`. */
-export function stepsPlugin({ book }: StepsPluginOptions): MdastPluginEntry {
+export function stepsPlugin({ book, hardening }: StepsPluginOptions): MdastPluginEntry {
   return ({ source, fileURL }) => {
-    if (!/^\s*[>\s]*(`{3,}|~{3,})/m.test(source)) return null;
+    if (!/^\s*[>\s]*(`{3,}|~{3,}|<Fold\b)/m.test(source)) return null;
     const chapter = compileChapter(source, fileURL ? fileURLToPath(fileURL) : 'chapter.mdx');
     const { steps } = chapter;
     const { notes, findings: misplaced } = placeNotes(chapter);
@@ -30,6 +34,7 @@ export function stepsPlugin({ book }: StepsPluginOptions): MdastPluginEntry {
     const record = readRecord(book);
     const [byPlace, checks] = placesOf(steps);
     const page = { several: steps.every(step => step.when?.includes('several')) };
+    const folded = new Set<Step>();
     return defineMdastPlugin({
       name: 'book-steps',
       options: { position: true },
@@ -44,14 +49,36 @@ export function stepsPlugin({ book }: StepsPluginOptions): MdastPluginEntry {
         if (checks.has(at)) context.removeNode(node);
         const step = byPlace.get(at);
         if (!step) return;
-        const display = { ...displayOf(node.meta ?? ''), notes: notes.get(step.id) ?? [] };
-        return stepElement(step, display, page, record[step.id]) as never;
+        const lines = repeatedLines(step, hardening);
+        const display = {
+          ...displayOf(node.meta ?? ''),
+          notes: notes.get(step.id) ?? [],
+          ...(hardening && lines.length > 0 && { repeats: { step: hardening.step, lines } }),
+        };
+        const shown = stepElement(step, display, page, record[step.id]);
+        const alone = !folded.has(step) && !step.exercise && foldsByItself(step, steps);
+        return (alone ? foldElement({ title: `\`${step.id}\`` }, [step], [shown]) : shown) as never;
       },
       mdxJsxFlowElement(node, context) {
         if (node.name === 'Notes') context.removeNode(node);
+        if (node.name !== 'Fold' || !node.position) return;
+        const { start, end } = node.position;
+        const inside = steps.filter(({ place }) => place.line > start.line && place.line < end.line);
+        for (const step of inside) folded.add(step);
+        const fold = foldOf(node, `${chapter.parsed.file}:${start.line}`);
+        return foldElement(fold, inside, [...node.children] as PageNode[]) as never;
       },
     });
   };
+}
+
+function foldOf(node: MdastNode & { type: 'mdxJsxFlowElement' }, place: string): Fold {
+  const [title, when] = ['title', 'when'].map(name => {
+    const found = node.attributes.find(each => each.type === 'mdxJsxAttribute' && each.name === name);
+    return typeof found?.value === 'string' ? found.value : undefined;
+  });
+  if (!title) throw new Error(`${place}: this fold has no title. Write <Fold title="…">.`);
+  return { title, when };
 }
 
 function placesOf(steps: readonly Step[]): [Map<string, Step>, Set<string>] {

@@ -34,9 +34,6 @@ async function fillPage(section: HTMLElement): Promise<void> {
   for (const extra of section.querySelectorAll('.definition, .reading-only, .sl-anchor-link, .copy'))
     extra.remove();
   for (const details of section.querySelectorAll('details')) details.open = true;
-  // Paper can't fold an exercise's fault away, so it follows the hints.
-  for (const fault of section.querySelectorAll('kfs-exercise > details:first-of-type'))
-    fault.parentElement?.lastElementChild?.before(fault);
   for (const image of section.querySelectorAll('img')) {
     image.src = new URL(image.getAttribute('src') ?? '', url).href;
     image.loading = 'eager';

@@ -4,11 +4,13 @@ import {
   addClassName,
   type Element,
   type ElementContent,
+  getClassNames,
   h,
   select,
 } from '@astrojs/starlight/expressive-code/hast';
 import { embeddedIn } from '../../runner/book/shell/embedded.ts';
 import { lineOf } from '../../runner/book/shell/tree.ts';
+import { LEAST_REPEATED } from '../build/hardening.ts';
 
 /** Shorter lines wrap only on a phone, where there is no room to keep words whole. */
 const MAY_WRAP = 76;
@@ -26,8 +28,13 @@ export const listing: ExpressiveCodePlugin = {
       const code = select('pre > code', renderData.blockAst);
       if (!code || codeBlock.language !== 'sh') return;
       markInnerLines(code, codeBlock.code);
-      const cuts = codeBlock.metaOptions.getString('cuts')?.split(',').map(Number);
+      const numbers = (name: string) => codeBlock.metaOptions.getString(name)?.split(',').map(Number);
+      const repeated = new Set(numbers('repeated')?.map(line => code.children[line]));
+      const cuts = numbers('cuts');
       if (cuts) cut(code, cuts);
+      const origin = codeBlock.metaOptions.getString('repeats');
+      if (origin)
+        for (const piece of cuts ? code.children : [code]) foldRepeats(piece as Element, repeated, origin);
     },
   },
 };
@@ -62,4 +69,22 @@ function cut(code: Element, cuts: number[]): void {
   code.children = starts.map((start, index) =>
     h('div.piece', { style: `order:${2 * start + 1}` }, code.children.slice(start, starts[index + 1])),
   );
+}
+
+/** In each paragraph, the repeated lines go behind one toggle. `styles/fold.css` hides them, but leaves them in a selection. */
+function foldRepeats(parent: Element, repeated: Set<ElementContent | undefined>, origin: string): void {
+  const paragraphs: ElementContent[][] = [[]];
+  for (const line of parent.children) {
+    paragraphs.at(-1)?.push(line);
+    if (line.type === 'element' && getClassNames(line).includes('blank')) paragraphs.push([]);
+  }
+  parent.children = paragraphs.flatMap(lines => {
+    const folded = lines.filter((line): line is Element => repeated.has(line));
+    if (folded.length < LEAST_REPEATED) return lines;
+    for (const line of folded) addClassName(line, 'repeated');
+    const first = lines.findIndex(line => repeated.has(line));
+    const ariaLabel = `${folded.length} lines of systemd hardening, as in the step ${origin}`;
+    const toggle = h('details.not-content', h('summary', { ariaLabel }));
+    return [...lines.slice(0, first), h('div.repeat', [toggle, ...lines.slice(first)])];
+  });
 }

@@ -1,0 +1,47 @@
+/** A step that most readers don't need yet is folded to one line, which says when it applies. */
+import type { Step } from '../../runner/book/manifest.ts';
+import { pieces } from '../site/pieces.ts';
+import { element, type PageNode, text } from './nodes.ts';
+
+/** The attributes of `<Fold>`. */
+export interface Fold {
+  title: string;
+  /** Follows "Only if". It names a situation that the plan can't tell. */
+  when?: string;
+}
+
+const SEVERAL = 'your cluster has several machines';
+const EARLIER = 'you built your cluster with an earlier edition';
+
+/** Follows "Only if". Undefined for a step that every cluster needs. */
+export function conditionOf(step: Step): string | undefined {
+  if (step.migrates) return EARLIER;
+  if (step.when?.includes('several') || (step.for ?? step.on).startsWith('new')) return SEVERAL;
+  return undefined;
+}
+
+/** On a page about several machines or earlier editions, such steps are the common case. */
+export const foldsByItself = (step: Step, page: readonly Step[]): boolean =>
+  conditionOf(step) !== undefined && page.filter(conditionOf).length * 2 < page.length;
+
+/** `data-by-plan` tells `components/browser/folds.ts` to open it if the plan has machines for its steps. */
+export function foldElement({ title, when }: Fold, steps: readonly Step[], content: PageNode[]): PageNode {
+  const [shared, ...others] = new Set(steps.map(conditionOf));
+  const condition = when ?? (others.length === 0 ? shared : undefined);
+  return element(
+    'details',
+    { class: 'kfs-fold', ...(condition === SEVERAL && !when && { 'data-by-plan': '' }) },
+    [
+      element('summary', {}, [
+        element('span', { class: 'kfs-fold-title' }, inline(title)),
+        ...(condition
+          ? [text(' '), element('span', { class: 'kfs-fold-when' }, inline(`Only if ${condition}`))]
+          : []),
+      ]),
+      ...content,
+    ],
+  );
+}
+
+const inline = (words: string): PageNode[] =>
+  pieces(words).map(piece => ({ type: piece.code ? 'inlineCode' : 'text', value: piece.text }));

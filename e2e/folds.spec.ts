@@ -1,0 +1,77 @@
+/** Folded steps, and the folded lines of a unit. The tests go on from each other. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { compileBook } from '../runner/book/compile.ts';
+import { expect, expectAccessible, rowOf, test } from './support/test.ts';
+
+test.use({
+  of: 'folds',
+  book: 'rules',
+  machines: ['n1'],
+  permissions: ['clipboard-read', 'clipboard-write'],
+});
+test.describe.configure({ mode: 'serial' });
+
+const PAGE = '/cluster/folds/';
+const step = (page: Page, id: string) => page.locator(`#step-${id}`);
+const connected = (page: Page) => expect(rowOf(page, 'first-unit').getByRole('button').first()).toBeEnabled();
+
+test('a folded step is one line that says when it applies, until it is linked or printed', async ({
+  page,
+  runner,
+}) => {
+  await page.goto(runner.at(PAGE));
+  await connected(page);
+  await expect(page.locator('.kfs-fold > summary')).toHaveText([
+    'Rejoin Only if you replace a machine',
+    'peers Only if your cluster has several machines',
+  ]);
+  await expect(page.getByText('The new machine joins the others.')).toBeHidden();
+  await expect(step(page, 'peers')).toBeHidden();
+  await expectAccessible(page);
+  await page.goto(`${runner.origin}${PAGE}#step-rejoin`);
+  await expect(step(page, 'rejoin')).toBeInViewport();
+  await page.emulateMedia({ media: 'print' });
+  expect(await step(page, 'peers').evaluate(element => element.checkVisibility())).toBe(true);
+});
+
+test('a repeated hardening block shows only its differences, but is copied and selected whole', async ({
+  page,
+  runner,
+}) => {
+  const { steps } = await compileBook(runner.book);
+  const text = steps.find(({ id }) => id === 'second-unit')!.text.trimEnd();
+  await page.goto(runner.at(PAGE));
+  const unit = step(page, 'second-unit');
+  const height = async (line: string) =>
+    (await unit.locator('.ec-line', { hasText: line }).boundingBox())!.height;
+  await expect(step(page, 'first-unit').locator('.repeated')).toHaveCount(0);
+  expect(await height('ProtectHome')).toBe(1);
+  expect(await height('CAP_NET_ADMIN')).toBeGreaterThan(10);
+  await unit.locator('.ec-line').first().hover();
+  await unit.locator('.copy button').click();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(text);
+  await unit.locator('pre').evaluate(pre => getSelection()?.selectAllChildren(pre));
+  await page.keyboard.press('Control+c');
+  expect((await page.evaluate(() => navigator.clipboard.readText())).trimEnd()).toBe(text);
+  await unit.getByLabel('10 lines of systemd hardening, as in the step first-unit').click();
+  expect(await height('ProtectHome')).toBeGreaterThan(10);
+});
+
+test('a fold opens when its step fails, and when the plan gets a second machine', async ({
+  page,
+  runner,
+}) => {
+  await page.goto(runner.at(PAGE));
+  await connected(page);
+  writeFileSync(join(runner.state, 'refused'), '');
+  expect((await runner.kfs('run', 'rejoin')).exitCode).toBe(1);
+  await expect(step(page, 'rejoin')).toBeVisible();
+  await page.reload();
+  await expect(step(page, 'rejoin')).toBeVisible();
+  await expect(step(page, 'peers')).toBeHidden();
+  const second = '{ name: n2, mac: "52:54:00:00:00:12", address: 10.99.0.12, roles: [node], disk: /dev/sda }';
+  runner.editPlan('data: [/dev/sdb]\n', `data: [/dev/sdb]\n  - ${second}\n`);
+  await expect(step(page, 'peers')).toBeVisible();
+});

@@ -23,7 +23,7 @@ test('a folded step is one line that says when it applies, until it is linked or
 }) => {
   await page.goto(runner.at(PAGE));
   await connected(page);
-  await expect(page.locator('.kfs-fold > summary')).toHaveText([
+  await expect(page.locator('.kfs-folded > summary')).toHaveText([
     'Rejoin Only if you replace a machine',
     'peers Only if your cluster has several machines',
   ]);

@@ -5,7 +5,7 @@ import { store } from './store.ts';
 const isQuiet = ({ status }: Cell): boolean => ['todo', 'done', 'skipped'].includes(status);
 
 export function watchFolds(): void {
-  for (const fold of document.querySelectorAll<HTMLDetailsElement>('.kfs-fold')) {
+  for (const fold of document.querySelectorAll<HTMLDetailsElement>('.kfs-folded')) {
     const steps = [...fold.querySelectorAll<HTMLElement>('kfs-step')].map(step => step.dataset.step ?? '');
     let before = '';
     const update = (): void => {

@@ -17,7 +17,7 @@ function render(source: string): string {
 }
 
 const folds = (source: string): string[] =>
-  [...render(source).matchAll(/<details class="kfs-fold"([^>]*)>\s*<summary>(.*?)<\/summary>/gs)].map(
+  [...render(source).matchAll(/<details class="kfs-folded"([^>]*)>\s*<summary>(.*?)<\/summary>/gs)].map(
     ([, attributes, summary]) =>
       `${summary!.replace(/<[^>]*>/g, '')}${attributes!.includes('data-by-plan') ? ' (plan)' : ''}`,
   );

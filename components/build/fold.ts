@@ -30,12 +30,12 @@ export function foldElement({ title, when }: Fold, steps: readonly Step[], conte
   const condition = when ?? (others.length === 0 ? shared : undefined);
   return element(
     'details',
-    { class: 'kfs-fold', ...(condition === SEVERAL && !when && { 'data-by-plan': '' }) },
+    { class: 'kfs-folded', ...(condition === SEVERAL && !when && { 'data-by-plan': '' }) },
     [
       element('summary', {}, [
-        element('span', { class: 'kfs-fold-title' }, inline(title)),
+        element('span', { class: 'kfs-folded-title' }, inline(title)),
         ...(condition
-          ? [text(' '), element('span', { class: 'kfs-fold-when' }, inline(`Only if ${condition}`))]
+          ? [text(' '), element('span', { class: 'kfs-folded-when' }, inline(`Only if ${condition}`))]
           : []),
       ]),
       ...content,

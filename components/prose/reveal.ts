@@ -1,7 +1,7 @@
 /** Opens the folds around whatever a link or the browser's search leads to. */
 function revealTarget(): void {
   const target = document.querySelector(':target');
-  const fold = target?.closest<HTMLDetailsElement>('.kfs-fold');
+  const fold = target?.closest<HTMLDetailsElement>('.kfs-folded');
   if (!fold || fold.open) return;
   fold.open = true;
   target?.scrollIntoView();

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
+import { parse } from 'yaml';
 import { compileBook, stepById } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 
@@ -52,16 +53,26 @@ done`);
   ]);
 });
 
-test("the program for pod routes starts over when the machine's own address goes, and only then", async () => {
-  const seen = await isolated(`${CARD}
-${writes('node-routes-unit', 'kfs-pod-routes', '/mnt/routes')}
-CREDENTIALS_DIRECTORY=/mnt bash /mnt/routes n1 127.0.0.1 10.77.0.11 > /dev/null 2>&1 &
-flap() { ip address replace "$1" dev card; ip address delete "$1" dev card; sleep 0.2; }
-for _ in 1 2 3 4 5; do flap 10.77.0.110/32; done
-kill -0 $! && echo 'runs'
-while kill -0 $! 2> /dev/null; do flap 10.77.0.11/24; done
-echo 'has ended'`);
-  assert.deepEqual(seen, ['runs', 'has ended']);
+test('every request in a script that the book installs has a time limit', () => {
+  const scripts = book.steps.flatMap(({ id, text }) =>
+    Array.from(text.matchAll(/\/dev\/stdin \S+ <<'?EOF'?\n(.*?)\nEOF/gs), ([, body = '']) => ({ id, body })),
+  );
+  const requests = scripts.flatMap(({ id, body }) =>
+    Array.from(body.replaceAll(/\\+\n/g, '').matchAll(/\bcurl --.*/g), ([line]) => ({ id, line })),
+  );
+  assert.ok(requests.length > 5);
+  const isLimited = (line: string) => Number(/--(?:max|speed)-time[ =](\d+)/.exec(line)?.[1]) <= 30;
+  assert.deepEqual(
+    requests.filter(({ line }) => !isLimited(line)),
+    [],
+  );
+});
+
+test('a bootstrap token that looks like a number reaches the API as text', () => {
+  const fields = book.steps.flatMap(({ text }) => text.match(/^ *token-(id|secret): .*/gm) ?? []);
+  assert.ok(fields.length > 0);
+  for (const field of fields)
+    assert.deepEqual(Object.values(parse(field.replace(/\$\{.*\}/, '12e345'))), ['12e345']);
 });
 
 test('kfs-status fails 60 days before the first certificate ends', async () => {

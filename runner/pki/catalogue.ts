@@ -96,8 +96,11 @@ function certificatesOf(plan: Plan, machine: PlannedMachine): Certificate[] {
     control('controller-manager', 'system:kube-controller-manager'),
     control('scheduler', 'system:kube-scheduler'),
     control('node-approver', 'kfs:node-approver'),
+    control('backup', 'kfs:backup'),
+    control('alerts', 'kfs:alerts'),
 
     node('kube-proxy', 'system:kube-proxy'),
+    node('pod-routes', 'kfs:pod-routes'),
     services('registry', registry, { usages: ['server'], ...here, names: [registry, ...here.names] }),
   ].flat();
 }

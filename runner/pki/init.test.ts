@@ -46,7 +46,7 @@ test('each private key belongs to the certificate beside it, and no two certific
   const certificates = filesBelow(pki).filter(
     file => file.endsWith('.crt') && existsSync(join(pki, file.replace(/crt$/, 'key'))),
   );
-  assert.equal(certificates.length, 21 + 1); // one is the copy of the Kubernetes CA
+  assert.equal(certificates.length, 24 + 1); // one is the copy of the Kubernetes CA
   const serials = new Set<string>();
   const keys = new Set<string>();
   for (const file of certificates) {
@@ -59,8 +59,8 @@ test('each private key belongs to the certificate beside it, and no two certific
     serials.add(certificate.serialNumber);
     keys.add(certificate.publicKey.export({ type: 'spki', format: 'pem' }) as string);
   }
-  assert.equal(serials.size, 21);
-  assert.equal(keys.size, 21);
+  assert.equal(serials.size, 24);
+  assert.equal(keys.size, 24);
 });
 
 test('a new machine gets its own, and what is there is left alone', () => {
@@ -71,6 +71,8 @@ test('a new machine gets its own, and what is there is left alone', () => {
     'node/bootstrap-token',
     'node/kube-proxy.crt',
     'node/kube-proxy.key',
+    'node/pod-routes.crt',
+    'node/pod-routes.key',
     'services/ca.crt',
   ];
   const ssh = ['ssh/ssh_host_ed25519_key', 'ssh/ssh_host_ed25519_key.pub'];
@@ -111,7 +113,7 @@ test('a changed address is certified anew, with the old key, and nothing else is
 test('renewing all spares the authorities, and lasts a year from the clock of a lab that is ahead', () => {
   const state = fullState();
   const renewed = changed(init(lab(), state, { due: true, all: true, later: 400 }));
-  assert.equal(renewed.length, 16);
+  assert.equal(renewed.length, 19);
   assert.deepEqual(init(lab(), state, { due: true, now: years(1.3) }), []);
   for (const { file, daysLeft } of inventory(state.pki))
     if (renewed.includes(file)) assert.equal(daysLeft, 764, file);
@@ -126,7 +128,7 @@ test('renewing touches what has less than a third of its life left, and keeps ev
   const before = keys();
   assert.deepEqual(init(lab(), state, { due: true, now: years(0.6) }), []);
   const renewed = changed(init(lab(), state, { due: true, now: years(0.7) }));
-  assert.equal(renewed.length, 16);
+  assert.equal(renewed.length, 19);
   assert.ok(renewed.every(file => /^(cluster|machines|people|workstation)\/.*\.crt$/.test(file)));
   assert.deepEqual(keys(), before);
   const authorities = changed(

@@ -11,10 +11,10 @@ const days = (count: number): Date => new Date(Date.now() + count * 24 * 60 * 60
 
 test('every certificate is listed once: the root, the authorities, then what they signed', () => {
   const list = inventory(fullState().pki);
-  assert.equal(list.length, 22);
+  assert.equal(list.length, 25);
   assert.deepEqual(
     list.map(({ isCa }) => isCa),
-    [...Array(6).fill(true), ...Array(16).fill(false)],
+    [...Array(6).fill(true), ...Array(19).fill(false)],
   );
   assert.equal(list[0]!.file, 'root/ca.crt');
   assert.deepEqual(JSON.parse(JSON.stringify(list)), list);
@@ -44,7 +44,7 @@ test('a file that cannot be read is listed with the reason, and hides no other',
   const { pki } = fullState();
   writeFileSync(join(pki, 'people', 'admin.crt'), 'no certificate');
   const list = inventory(pki);
-  assert.equal(list.length, 22);
+  assert.equal(list.length, 25);
   assert.ok(list.find(({ file }) => file === 'people/admin.crt')!.problem);
 });
 

@@ -34,7 +34,7 @@ test('init tells what it made, and a second time that there is nothing to do', (
   assert.equal(first.status, 0, first.stderr);
   assert.equal(
     JSON.parse(first.stdout).filter(({ file }: { file: string }) => file.endsWith('.crt')).length,
-    29, // 22, and 7 copies
+    32, // 25, and 7 copies
   );
   assert.match(kfs(['init']).stdout, /^nothing to do/);
 });
@@ -53,7 +53,7 @@ test('show lists every certificate, for a person and for a program', () => {
     words.stdout,
     /machines\/n1\/etcd\/server\.crt +364 days +CN=n1\.kfs\.internal · server\+client/,
   );
-  assert.equal(JSON.parse(kfs(['show', '--json']).stdout).length, 22);
+  assert.equal(JSON.parse(kfs(['show', '--json']).stdout).length, 25);
 });
 
 test('show fails when a certificate cannot be read', () => {

@@ -41,6 +41,7 @@ export const ALERT_KINDS = new Map<string, AlertKind>(
       PAGES.control,
     ),
     node: urgent("The kubelet or kube-proxy doesn't work.", log('kubelet', 'kube-proxy'), PAGES.kubelet),
+    routes: urgent("The node may not reach other nodes' pods.", log('pod-routes'), PAGES.routes),
     approver: patient("Nodes can't get new certificates.", log('node-approver'), PAGES.approver),
     images: urgent(
       "The registry can't reach its images on Ceph.",

@@ -24,6 +24,7 @@ export const PAGES = {
   ceph: link('OSDs and pools', 'one-machine/ceph-disks'),
   control: link('Control plane', 'one-machine/control-plane'),
   approver: link('Node TLS bootstrapping', 'one-machine/node-joining'),
+  routes: link('The pod network', 'one-machine/node-pod-network'),
   kubelet: link('The kubelet', 'one-machine/node-kubelet'),
   images: link('Move the registry to Ceph', 'one-machine/storage-database', 'move-the-registry-to-ceph'),
   volumes: link('How full are they?', 'one-machine/storage-volumes', 'how-full-are-they'),

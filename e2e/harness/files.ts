@@ -17,6 +17,7 @@ const NAMED = {
     'e2e/living/api-watch.test.ts',
     'e2e/living/pod-routes.test.ts',
     'e2e/living/workstation.test.ts',
+    'e2e/living/restore-ready.test.ts',
     'e2e/living/shutdown.test.ts',
     'e2e/living/upgrades.test.ts',
   ],

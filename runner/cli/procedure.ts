@@ -1,14 +1,17 @@
 /** What all commands share that run a procedure of the book: their options, the runner, and the way they end. */
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
+import { compileBook } from '../book/compile.ts';
 import { findStep } from '../book/order.ts';
 import { openOrAttach } from '../cluster/open.ts';
+import { startingOver } from '../cluster/procedure/preconditions.ts';
 import { ProcedureProgress } from '../cluster/procedure/progress.ts';
-import { cellsLeft, type Operator, runProcedure, stepsOf } from '../cluster/procedure/run.ts';
-import type { StagedCell } from '../cluster/procedure/stages.ts';
+import { type Operator, stepsOf } from '../cluster/procedure/run.ts';
+import { cellStage, inOrder, type StagedCell } from '../cluster/procedure/stages.ts';
 import { assertHere } from '../journal/handover.ts';
 import { loadPlan } from '../plan/load.ts';
 import { buildRecord } from '../publish/record-file.ts';
+import { readCells } from '../run/cells/read-cells.ts';
 import { type Obstacle, obstacleInWords } from '../run/series/rounds.ts';
 import { type Globals, paint, teller } from './context.ts';
 import { reportFile } from './terminal/report-file.ts';
@@ -31,11 +34,12 @@ export const withProcedureOptions = (command: Command): Command =>
 /** `destroy` names the machines whose disks the steps may erase. */
 export async function operate<T>(
   context: Globals,
-  { record, verbose = false, destroy = [] }: ProcedureFlags & { destroy?: string[] },
+  { dryRun, record, verbose = false, destroy = [] }: ProcedureFlags & { destroy?: string[] },
   work: (operator: Operator) => Promise<T>,
 ): Promise<T> {
   assertHere(context.paths.journal);
   loadPlan(context.paths.plan);
+  if (dryRun) return work(await readOnlyOperator(context));
   const writeRecord = record === undefined ? undefined : reportFile(record);
   const runner = await openOrAttach(context);
   const recorder = writeRecord && buildRecord(runner);
@@ -63,6 +67,20 @@ export async function operate<T>(
   }
 }
 
+/** A runner would write the journal and the files that follow from the plan, and a dry run writes nothing. */
+async function readOnlyOperator({ book, paths }: Globals): Promise<Operator> {
+  const manifest = await compileBook(book);
+  const cells = readCells({ manifest, plan: loadPlan(paths.plan), paths });
+  return {
+    runner: {
+      manifest: () => manifest,
+      cells: () => cells,
+      cell: (step, subject) => cells.find(cell => cell.step === step && cell.subject === subject),
+    },
+    run: () => Promise.reject(new Error('a dry run must not run steps')),
+  };
+}
+
 /** For a dry run. A step that comes back for each machine has a row each time. */
 export function cellsText(cells: StagedCell[]): string {
   const stages = [...Map.groupBy(cells, ({ stage }) => stage)].map(([title, its]) => {
@@ -81,14 +99,20 @@ export const printCells = (context: Globals, cells: StagedCell[]): void =>
   printResult(context, { dryRun: true, cells }, cellsText(cells));
 
 /** `what` is the work in a few words, such as "the renewal". */
-export function assertFinished(obstacle: Obstacle | undefined, what: string): void {
+export function assertFinished(
+  obstacle: Obstacle | undefined,
+  what: string,
+  advice: Record<string, string> = {},
+): void {
   if (!obstacle) return;
   const isStopped = obstacle.kind === 'stopped';
   throw new KfsError(
     isStopped ? 'interrupted' : 'step-failed',
     `${what} isn't finished: ${obstacleInWords(obstacle)}`,
     {
-      next: `${isStopped ? 'to go on,' : 'correct that, then'} run the same command again`,
+      next: isStopped
+        ? 'to continue, run the same command again'
+        : (advice[obstacle.cell?.step ?? ''] ?? 'correct that, then run the same command again'),
     },
   );
 }
@@ -101,7 +125,15 @@ export interface Procedure {
   /** What it works on. An interrupted run goes on only if this is the same. */
   about?: string;
   /** Leaves the other machines alone. */
-  only?: string;
+  only?: string[];
+  /** The point of no return. Until this step is done everywhere, each attempt begins with the first step again. */
+  commit?: string;
+  /** A step that runs first, on the machines that lack it. */
+  installs?: string;
+  /** Finds the machines that are down and are skipped. A dry run doesn't call it. */
+  skip?(): Promise<string[]>;
+  /** The next action after a failure, by step. */
+  advice?: Record<string, string>;
   /** Runs before the steps, unless it's a dry run. */
   prepare?(): void | Promise<void>;
   /** Runs after the steps, and throws if `done` would be untrue. */
@@ -111,17 +143,28 @@ export interface Procedure {
 export async function runCommand(
   context: Globals,
   flags: ProcedureFlags & { destroy?: string[] },
-  { name, what, done, about, only, prepare, verify }: Procedure,
+  { name, what, done, about, only: named, commit, installs, skip, advice, prepare, verify }: Procedure,
 ): Promise<void> {
   await operate(context, flags, async operator => {
     const progress = new ProcedureProgress(context.paths, name).begin(about);
-    const steps = stepsOf(operator, name);
-    if (flags.dryRun) return printCells(context, cellsLeft(operator, steps, progress, only));
+    const skipped = (!flags.dryRun && (await skip?.())) || [];
+    const machines = named ?? loadPlan(context.paths.plan).machines.map(machine => machine.name);
+    const only = machines.filter(machine => !skipped.includes(machine));
+    const missing = operator.runner
+      .cells()
+      .filter(
+        ({ step, subject, status }) => step === installs && status !== 'done' && only.includes(subject),
+      );
+    const stage = inOrder(
+      cellStage(operator, missing),
+      startingOver(operator, stepsOf(operator, name), progress, { commit, only }),
+    );
+    if (flags.dryRun) return printCells(context, stage.cells());
     await prepare?.();
-    assertFinished(await runProcedure(operator, steps, progress, only), what);
+    assertFinished(await stage.run(), what, advice);
     progress.finish();
     verify?.();
-    printLine(context, { procedure: name, done: true }, done);
+    printLine(context, { procedure: name, done: true, ...(skipped.length > 0 && { skipped }) }, done);
   });
 }
 

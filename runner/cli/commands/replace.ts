@@ -33,6 +33,7 @@ async function loginKey(flags: ProcedureFlags, command: Command): Promise<void> 
     });
   await runCommand(context, flags, {
     name: 'replace-login-key',
+    commit: 'theft-login-switch',
     what: 'the replacement',
     done: 'only the new key opens the machines. Keep a copy elsewhere: kfs backup now, or kfs pki backup FILE',
   });
@@ -61,7 +62,8 @@ async function disk(machine: string, flags: ProcedureFlags & { destroy?: string 
       what: 'the replacement',
       done: 'Ceph has all copies of your data again',
       about: machine,
-      only: machine,
+      only: [machine],
+      commit: 'ceph-osd',
     },
   );
 }

@@ -17,3 +17,11 @@ test('a shutdown that reaches no machine fails', async t => {
   assert.ok(failed);
   assert.match(stderr, /the shutdown didn't reach any machine/);
 });
+
+test('a shutdown installs its unit where that is missing', async t => {
+  const state = testFolder(t);
+  writeFileSync(join(state, 'cluster.yaml'), `${ONE}ssh: { config: nowhere }\n`);
+  writeFileSync(join(state, 'nowhere'), 'ProxyCommand false\n');
+  const { stdout } = await execa(join(CHECKOUT, 'kfs'), ['--state', state, 'shutdown', '--dry-run']);
+  assert.match(stdout, /shutdown-unit +n1\n.*shutdown-all +workstation/);
+});

@@ -32,10 +32,12 @@ function shutdown(flags: ProcedureFlags, command: Command): Promise<void> {
     name: 'shutdown',
     what: 'the shutdown',
     done: 'the machines are switching themselves off. Switch them on again in any order',
-    async prepare() {
+    installs: 'shutdown-unit',
+    async skip() {
       const plan = loadPlan(context.paths.plan);
       unreached = await unreachedMachines(plan, context.paths);
       if (unreached.length === plan.machines.length) throw failure('machine-unreachable', 'any machine');
+      return unreached.map(({ name }) => name);
     },
     verify() {
       if (unreached.length > 0)

@@ -45,6 +45,11 @@ export class ProcedureProgress {
     replaceFile(this.#file, JSON.stringify(this.#note), 0o600);
   }
 
+  /** Writes nothing. The next `add` saves the note without these. */
+  forget(...keys: string[]): void {
+    if (this.#note) this.#note.done = this.#note.done.filter(key => !keys.includes(key));
+  }
+
   finish(): void {
     this.#note = undefined;
     rmSync(this.#file, { force: true });

@@ -67,9 +67,14 @@ test('a run that Ctrl-C left before its start is made up for in the same command
   assert.deepEqual(operator.asked, ['shutdown-all workstation']);
 });
 
+test("a machine that is down and lacks the unit doesn't keep the others from shutting down", async () => {
+  const operator = operatorOf(new Simulation(manifest, three));
+  assert.equal(await runProcedure(operator, stepsOf(operator, 'shutdown'), unsaved()), undefined);
+});
+
 test('a new disk in one machine runs nothing for the others', async () => {
   const operator = operatorOf(finished.under(three));
-  await runProcedure(operator, stepsOf(operator, 'replace-disk'), unsaved(), 'n2');
+  await runProcedure(operator, stepsOf(operator, 'replace-disk'), unsaved(), ['n2']);
   assert.deepEqual(new Set(operator.asked.map(cell => cell.split(' ')[1])), new Set(['n2', 'workstation']));
 });
 

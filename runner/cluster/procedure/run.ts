@@ -16,7 +16,7 @@ export interface Operator {
   announce?(title: string): void;
 }
 
-export type DoneKeys = Pick<ProcedureProgress, 'has' | 'add'>;
+export type DoneKeys = Pick<ProcedureProgress, 'has' | 'add' | 'forget'>;
 
 /** For a procedure whose steps all run again after an interruption. */
 export function unsaved(): DoneKeys {
@@ -24,7 +24,10 @@ export function unsaved(): DoneKeys {
   const add = (...keys: string[]) => {
     for (const key of keys) done.add(key);
   };
-  return { has: key => done.has(key), add };
+  const forget = (...keys: string[]) => {
+    for (const key of keys) done.delete(key);
+  };
+  return { has: key => done.has(key), add, forget };
 }
 
 /** Of one of the book's `procedures`. */
@@ -41,7 +44,7 @@ export function cellsLeft(
   operator: Pick<Operator, 'runner'>,
   steps: string[],
   progress: DoneKeys,
-  only?: string,
+  only?: string[],
 ): CellRef[] {
   const { runner } = operator;
   const cells = runner.cells();
@@ -49,7 +52,7 @@ export function cellsLeft(
     .map(id => stepById(runner.manifest(), id))
     .flatMap(({ id, asked }) =>
       cells
-        .filter(({ step, subject }) => step === id && (!only || [only, 'workstation'].includes(subject)))
+        .filter(({ step, subject }) => step === id && (!only || [...only, 'workstation'].includes(subject)))
         .filter(({ status }) => asked || status !== 'todo')
         .map(({ step, subject }) => ({ step, subject }))
         .filter(cell => !progress.has(keyOf(cell))),
@@ -61,7 +64,7 @@ export async function runProcedure(
   operator: Operator,
   steps: string[],
   progress: DoneKeys,
-  only?: string,
+  only?: string[],
 ): Promise<Obstacle | undefined> {
   for (const [id, cells] of Map.groupBy(cellsLeft(operator, steps, progress, only), ({ step }) => step)) {
     const proven = await proveNeeds(operator, id);

@@ -20,7 +20,7 @@ export const procedureStage = (
   operator: Operator,
   steps: string[],
   progress: DoneKeys,
-  only?: string,
+  only?: string[],
 ): Stage => ({
   cells: () => cellsLeft(operator, steps, progress, only),
   run: () => runProcedure(operator, steps, progress, only),

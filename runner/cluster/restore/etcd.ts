@@ -1,20 +1,12 @@
-/** The first step of `kfs restore etcd` refuses while any member works. */
-import { loadPlan } from '../../plan/load.ts';
-import { keyOf } from '../../run/cells/subjects.ts';
+/** What `kfs restore etcd` needs to know beyond its list of steps. */
+import type { Plan } from '../../plan/plan.ts';
 import type { StatePaths } from '../../state.ts';
-import { ProcedureProgress } from '../procedure/progress.ts';
+import { unreachedMachines } from '../unreached.ts';
 
-export const ETCD_PROCEDURE = 'restore-etcd';
-const FIRST_STEP = 'restore-etcd-needed';
-
-/** Whether one attempt has found all members down. Until then, it has changed nothing. */
-export function hasBegun(paths: StatePaths): boolean {
-  const progress = new ProcedureProgress(paths, ETCD_PROCEDURE);
-  const members = loadPlan(paths.plan).machines.filter(({ roles }) => roles.includes('etcd'));
-  return members.every(({ name }) => progress.has(keyOf({ step: FIRST_STEP, subject: name })));
-}
-
-/** Members that an earlier attempt found down may work by now, so several attempts must not add up to all. */
-export function forgetUnlessBegun(paths: StatePaths): void {
-  if (!hasBegun(paths)) new ProcedureProgress(paths, ETCD_PROCEDURE).finish();
+/** A worker reads the restored objects when it starts, so the restore doesn't wait for one that is off. */
+export async function unreachedWorkers(plan: Plan, paths: StatePaths): Promise<string[]> {
+  const machines = plan.machines.filter(
+    ({ roles }) => roles.includes('node') && !roles.includes('etcd') && !roles.includes('control'),
+  );
+  return (await unreachedMachines({ ...plan, machines }, paths)).map(({ name }) => name);
 }

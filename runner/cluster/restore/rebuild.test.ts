@@ -124,3 +124,18 @@ test('with new keys, the root is put away, and no backup is taken before the tar
     usual,
   );
 });
+
+test('each attempt looks for the old cluster again, until a new machine could be the one that responds', async () => {
+  const [operator, progress] = [operatorOf(new Simulation(manifest, planOf(ALL))), unsaved()];
+  const { run } = operator;
+  const firstAfter = async (step: string) => {
+    operator.run = (selection, mode) =>
+      selection.what.length > 0
+        ? run(selection, mode)
+        : run({ ...selection, to: step }, mode).then(round => ({ ...round, stopped: true }));
+    await rebuild(operator, progress);
+    return stageOf(operator, progress).cells()[0]?.step;
+  };
+  assert.equal(await firstAfter('software-build'), 'restore-blank');
+  assert.notEqual(await firstAfter('os-config'), 'restore-blank');
+});

@@ -4,6 +4,7 @@ import { findStep, stepById } from '../../book/order.ts';
 import { isComplete } from '../../events.ts';
 import type { CellRef } from '../../run/cells/subjects.ts';
 import { inRounds } from '../../run/series/rounds.ts';
+import { preconditions } from '../procedure/preconditions.ts';
 import { cellsLeft, type DoneKeys, type Operator, runSteps } from '../procedure/run.ts';
 import { action, inOrder, procedureStage, type Stage, titled } from '../procedure/stages.ts';
 
@@ -15,7 +16,6 @@ const INSTALLED = 'installed';
 
 const AFTER_THE_DATA = 'living-with-it';
 const SAFEGUARDS = ['living-with-it/backups', 'living-with-it/alerts'];
-const BEGIN = ['restore-blank', 'renew-issue'];
 
 /** The steps that bring the data back. */
 export const fillSteps = (newKeys = false): string[] => [
@@ -49,16 +49,17 @@ export function rebuild(operator: Operator, progress: DoneKeys, options: Rebuild
   });
   const stage = titled.bind(undefined, operator);
   const isSafeguard = ({ chapter }: Step) => SAFEGUARDS.includes(chapter);
-  const emptyCluster = [
+  const emptyCluster = () => [
     stage(
       'Make sure that the old cluster is gone',
-      procedure(changeTarget ? ['restore-blank', 'theft-forget'] : BEGIN),
+      preconditions(operator, ['restore-blank'], progress, { hasChanged: hasConfig(operator) }),
+      procedure([changeTarget ? 'theft-forget' : 'renew-issue']),
     ),
     stage('Build an empty cluster', install(before)),
     action(() => progress.add(INSTALLED)),
   ];
   return inOrder(
-    ...(progress.has(INSTALLED) ? [] : emptyCluster),
+    ...(progress.has(INSTALLED) ? [] : emptyCluster()),
     stage('Bring the volumes and etcd back', procedure(fillSteps(changeTarget !== undefined))),
     ...(changeTarget
       ? [
@@ -76,7 +77,13 @@ export function rebuild(operator: Operator, progress: DoneKeys, options: Rebuild
 }
 
 export const hasUsedOldKeys = (operator: Operator, progress: DoneKeys): boolean =>
-  cellsLeft(operator, BEGIN, progress).length === 0;
+  cellsLeft(operator, ['renew-issue'], progress).length === 0;
+
+/** Once a machine has its config, the reader may have installed it, so a machine that responds may be a new one. */
+const hasConfig = ({ runner }: Operator): boolean =>
+  runner
+    .cells()
+    .some(({ step, provenAt }) => step === runner.manifest().hooks.config && provenAt !== undefined);
 
 /**
  * The part with the backups comes after the data, so that nothing saves the empty cluster. Only the steps that give

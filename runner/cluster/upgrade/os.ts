@@ -1,6 +1,7 @@
 /** The order in which the machines try a new operating system. */
 import { stepById } from '../../book/order.ts';
 import type { CellRef } from '../../run/cells/subjects.ts';
+import { preconditions } from '../procedure/preconditions.ts';
 import { type DoneKeys, type Operator, stepsOf, unsaved } from '../procedure/run.ts';
 import {
   action,
@@ -37,8 +38,8 @@ export function imageToLeave(roots: Root[], mirror: Image, last: string | undefi
 const PROGRAMS = ['upgrade-os-boot', 'upgrade-os-copy', 'upgrade-os-program', 'upgrade-os-command'];
 
 export function upgradeOs(operator: Operator, progress: DoneKeys, upgrade: OsUpgrade): Stage {
-  const procedure = (steps: string[], machine?: string) =>
-    procedureStage(operator, steps, unsaved(), machine);
+  const procedure = (steps: string[], machine: string) =>
+    procedureStage(operator, steps, unsaved(), [machine]);
   const turn = (root: Root): Stage => {
     const { machine } = root;
     const uncordon = () => procedure(['upgrade-uncordon'], machine);
@@ -46,7 +47,7 @@ export function upgradeOs(operator: Operator, progress: DoneKeys, upgrade: OsUpg
     const trial = inOrder(
       needsOfPrograms(operator, machine),
       procedure(PROGRAMS, machine),
-      ...(upgrade.back ? [] : [procedure(['upgrade-well'])]),
+      ...(upgrade.back ? [] : [preconditions(operator, ['upgrade-well'], unsaved(), { hasChanged: false })]),
       orElse(
         procedure(
           [upgrade.back ? 'upgrade-os-back' : 'upgrade-os-write', 'upgrade-drain', 'upgrade-os-try'],

@@ -138,6 +138,16 @@ test('nothing changes on an unwell cluster', async () => {
   assert.ok(cluster.ran.every(cell => cell.endsWith(' workstation')));
 });
 
+test('an upgrade that stopped before its first change tests the cluster and saves etcd again', async () => {
+  const first = attempt(old, today);
+  const { run } = first.operator;
+  first.operator.run = async (selection, mode) =>
+    first.operator.asked.includes('noted') ? { results: [], stopped: true } : run(selection, mode);
+  assert.equal((await first.stage.run())?.kind, 'stopped');
+  const again = attempt(first.cluster, today, first).stage.cells().map(keyOf);
+  assertOrder(again, 'upgrade-well', 'upgrade-apis', 'upgrade-snapshot');
+});
+
 test('after a blocked drain, the node takes pods again, and the upgrade can go on or back', async () => {
   const first = attempt(old, today);
   first.operator.failing = 'upgrade-drain';

@@ -3,6 +3,7 @@ import type { Step } from '../../book/manifest.ts';
 import { stepById } from '../../book/order.ts';
 import type { Cell } from '../../events.ts';
 import { keyOf } from '../../run/cells/subjects.ts';
+import { preconditions } from '../procedure/preconditions.ts';
 import { type DoneKeys, type Operator, stepsOf, unsaved } from '../procedure/run.ts';
 import {
   action,
@@ -28,6 +29,19 @@ const minorsOfKubernetes = ({ changes }: Upgrade): number[] =>
 
 export const drains = (upgrade: Upgrade): boolean => minorsOfKubernetes(upgrade).some(minors => minors !== 0);
 
+/** Noted with the first change. From then on, the upgrade itself may be why the cluster fails a test. */
+const CHANGED = 'changed';
+
+function notingChanges(operator: Operator, progress: DoneKeys): Operator {
+  const run: Operator['run'] = async (selection, mode) => {
+    const round = await operator.run(selection, mode);
+    const hasRun = round.results.some(({ outcome }) => outcome !== 'refused' && outcome !== 'proven');
+    if (mode !== 'check' && hasRun && !progress.has(CHANGED)) progress.add(CHANGED);
+    return round;
+  };
+  return { ...operator, run };
+}
+
 /** `beforeChange` is called when all tests have passed, before the first machine changes. */
 export function upgradePrograms(
   operator: Operator,
@@ -40,25 +54,29 @@ export function upgradePrograms(
   const firstOnMachine = steps.findIndex(({ on }) => on !== 'workstation');
   const preparations = upgrade.work.filter(({ step }) => position(step) < firstOnMachine);
   const work = upgrade.work.slice(preparations.length);
+  const changing = notingChanges(operator, progress);
+  const hasChanged = progress.has(CHANGED) || work.some(({ status }) => ['running', 'lost'].includes(status));
+  const tests = (...ids: string[]) => preconditions(operator, ids, progress, { hasChanged });
   const { first, rest } = minorsOfKubernetes(upgrade).some(minors => minors < 0)
-    ? downFirst(operator, progress, upgrade, work)
+    ? downFirst(changing, progress, upgrade, work)
     : { first: [], rest: work };
   const stage = titled.bind(undefined, operator);
-  const procedure = (...ids: string[]) => procedureStage(operator, ids, progress);
   return inOrder(
     stage('Prepare the workstation', cellStage(operator, preparations)),
     upgrade.back
-      ? stage('Find the former programs', procedure('upgrade-software'))
+      ? stage('Find the former programs', tests('upgrade-software'))
       : stage(
           'Test the cluster, and save etcd',
-          procedure('upgrade-software', 'upgrade-well', 'upgrade-apis', 'upgrade-snapshot'),
+          tests('upgrade-software', 'upgrade-well', 'upgrade-apis', 'upgrade-snapshot'),
         ),
     action(beforeChange),
     stage('Take the nodes and the controllers back', ...first),
-    stage('Install the programs, in turns', withPrecautions(operator, progress, upgrade, rest)),
+    stage('Install the programs, in turns', withPrecautions(changing, progress, upgrade, rest)),
     // An earlier attempt may have left a node drained whose kubelet has nothing to do now.
     stage('Let all nodes take pods', procedureStage(operator, ['upgrade-uncordon'], unsaved())),
-    ...(upgrade.back ? [] : [stage('Renew the certificates', procedure(...stepsOf(operator, 'renew')))]),
+    ...(upgrade.back
+      ? []
+      : [stage('Renew the certificates', procedureStage(changing, stepsOf(operator, 'renew'), progress))]),
   );
 }
 
@@ -84,7 +102,7 @@ function downFirst(operator: Operator, progress: DoneKeys, upgrade: Upgrade, wor
 
 /** The cells in order. Some restarts need something before or after them, for one machine at a time. */
 function withPrecautions(operator: Operator, progress: DoneKeys, upgrade: Upgrade, cells: Cell[]): Stage {
-  const procedure = (id: string, { subject }: Cell) => procedureStage(operator, [id], unsaved(), subject);
+  const procedure = (id: string, { subject }: Cell) => procedureStage(operator, [id], unsaved(), [subject]);
   const onEmptyNode = (cell: Cell): Stage => {
     const isDone = cell.status === 'done' && (upgrade.back || progress.has(keyOf(cell)));
     const drain = orElse(procedure('upgrade-drain', cell), procedure('upgrade-uncordon', cell));

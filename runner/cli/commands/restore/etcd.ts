@@ -1,18 +1,20 @@
 /** `kfs restore etcd`: rebuilds etcd from its newest copy, after it has lost its majority. */
 import type { Command } from 'commander';
-import { KfsError } from '../../../../base/errors.ts';
 import { chooseBackup } from '../../../cluster/backup/catalog.ts';
-import { ETCD_PROCEDURE, forgetUnlessBegun, hasBegun } from '../../../cluster/restore/etcd.ts';
-import { awaitKubelets } from '../../../cluster/restore/kubelets.ts';
+import { unreachedWorkers } from '../../../cluster/restore/etcd.ts';
 import { chooseForSteps } from '../../../cluster/restore/workstation.ts';
-import type { StatePaths } from '../../../state.ts';
+import { loadPlan } from '../../../plan/load.ts';
 import { globals, teller } from '../../context.ts';
 import { type ProcedureFlags, runCommand, withProcedureOptions } from '../../procedure.ts';
 import { openSession, warnIfIncomplete } from '../backup/session.ts';
 
 const HELP = `
-All machines with the roles etcd and control must be on. The command refuses
-while etcd works, keeps the former data, and leaves the volumes as they are.`;
+All machines with the role etcd or control must be on. A worker that is down is
+skipped. The command refuses while etcd works, keeps the former data, and leaves
+the volumes as they are.`;
+
+const AFTER_REFUSAL =
+  'this attempt has changed nothing. If etcd works, see kfs health, and if an earlier attempt stopped the API servers, start them: kfs run restore-api-start. Otherwise, correct the cause, and run the same command again';
 
 export function registerEtcd(restore: Command): void {
   withProcedureOptions(restore.command('etcd'))
@@ -24,27 +26,20 @@ export function registerEtcd(restore: Command): void {
       const programs = flags.from === undefined ? undefined : openSession(command).programs;
       const backup = programs && (await chooseBackup(programs, flags.from));
       if (programs && backup) await warnIfIncomplete(programs, backup);
-      forgetUnlessBegun(context.paths);
-      let isRestored = false;
+      let down: string[] = [];
       await runCommand(context, flags, {
-        name: ETCD_PROCEDURE,
+        name: 'restore-etcd',
         what: 'the restore',
         done: 'etcd and Kubernetes work again. To see the rest: kfs health',
         about: backup?.id,
+        commit: 'restore-etcd-members',
+        advice: { 'restore-etcd-needed': AFTER_REFUSAL },
+        skip: async () => (down = await unreachedWorkers(loadPlan(context.paths.plan), context.paths)),
         prepare: () => chooseForSteps(context.paths, backup?.id),
-        verify() {
-          isRestored = true;
-          awaitKubelets(context.paths, teller(context));
-        },
-      }).catch((error: unknown) => {
-        throw isRestored ? error : afterFailure(context.paths, error);
       });
+      for (const name of down)
+        teller(context)(
+          `${name} is down, so the restore skipped it. When it's back, run: kfs run restore-kubelets --on ${name}`,
+        );
     });
-}
-
-function afterFailure(paths: StatePaths, error: unknown): unknown {
-  if (!(error instanceof KfsError) || error.code !== 'step-failed' || hasBegun(paths)) return error;
-  return new KfsError(error.code, error.message, {
-    next: 'this attempt has changed nothing. If etcd works, look for the fault with kfs health. Otherwise, correct the cause, and run the same command again',
-  });
 }

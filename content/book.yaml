@@ -399,6 +399,7 @@ parts:
       - { slug: files-and-ports, title: Files and ports }
       - { slug: times-and-sizes, title: Times and sizes }
       - { slug: glossary, title: Glossary }
+      - { slug: kubeadm, title: kubeadm equivalents }
       - { slug: cis, title: The CIS benchmark }
       - { slug: shell, title: Shell idioms }
       - { slug: turns, title: Rolling restarts }

@@ -34,7 +34,7 @@ import { requirementsOf } from './runner/publish/release/requirements.ts';
 
 const site = siteSettings();
 const read = await readBook(site.book);
-const outline = shownOutline(site.book, read);
+const outline = shownOutline(read);
 const glossary = glossaryOf(site);
 const shown = {
   outline,

@@ -4,6 +4,7 @@
  */
 import { duration } from '../base/duration.ts';
 import { MEANINGS } from './book/conditions.ts';
+import { leavesOut } from './book/left-out.ts';
 import type { Page, Route, Step } from './book/manifest.ts';
 import type { Cell } from './events.ts';
 
@@ -48,8 +49,8 @@ interface Unit {
 }
 
 /** A read-only step proves nothing, and a step that we haven't run ourselves counts only as an alternative. */
-const counts = ({ kind, notRun, either, asked, migrates }: CountedStep): boolean =>
-  kind !== 'show' && !asked && !migrates && (!notRun || either !== undefined);
+const counts = (step: CountedStep): boolean =>
+  step.kind !== 'show' && !leavesOut('count', step) && (!step.notRun || step.either !== undefined);
 
 /** Tells a person why a step's row doesn't add to the count like the others. Empty if it does. */
 export function countNote(step: CountedStep): string {
@@ -199,10 +200,10 @@ export function standingOf(
 /** What the reader is expected to do of these steps, in their order. */
 function tasksOf(steps: CountedStep[], cellsOf: CellsOf, plan: PlanFacts): Task[] {
   const isPossible = ({ labOnly }: CountedStep) => !labOnly || plan?.lab === true;
-  // A machine that joins leaves these out, and on real machines nobody has to do a drill.
-  const isOptional = ({ id, drill, lesson, byHand }: CountedStep) =>
-    (drill && !plan?.lab) ||
-    ((drill || lesson || byHand) && cellsOf(id).some(({ status }) => status === 'done'));
+  // On real machines, nobody has to do a drill.
+  const isOptional = (step: CountedStep) =>
+    (step.drill && !plan?.lab) ||
+    (leavesOut('repeat', step) && cellsOf(step.id).some(({ status }) => status === 'done'));
   const tasks: Task[] = unitsOf(steps, cellsOf).flatMap(({ state, members }) => {
     const possible = members.filter(({ step }) => isPossible(step));
     const member =

@@ -1,11 +1,8 @@
 /** The outline as pages show it: parts and chapters in reading order, numbered, with what is written already. */
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { parse } from 'yaml';
 import type { CompiledBook } from '../../runner/book/compile.ts';
+import { leavesOut } from '../../runner/book/left-out.ts';
 import { stepById } from '../../runner/book/order.ts';
 import { type OutlinePage, titleOfBook } from '../../runner/book/outline.ts';
-import { isExtra } from '../../runner/book/routes.ts';
 
 export interface ShownPage {
   /** `before/rules`, the page's path. */
@@ -38,12 +35,11 @@ export interface ShownOutline {
   parts: ShownPart[];
 }
 
-export function shownOutline(folder: string, { outline, manifest }: CompiledBook): ShownOutline {
-  const ends = readEnds(folder);
+export function shownOutline({ outline, manifest }: CompiledBook): ShownOutline {
   const written = new Map(
     manifest.chapters.flatMap(chapter => [...chapter.pages, chapter]).map(page => [page.slug, page]),
   );
-  const shown = ({ slug, title }: OutlinePage): ShownPage => {
+  const shown = ({ slug, title, ends = '' }: OutlinePage): ShownPage => {
     const page = written.get(slug);
     const steps = page?.steps.map(id => stepById(manifest, id)) ?? [];
     const pages = manifest.chapters.find(chapter => chapter.slug === slug)?.pages ?? [page];
@@ -52,8 +48,8 @@ export function shownOutline(folder: string, { outline, manifest }: CompiledBook
       title: typographic(title || page?.title || slug),
       written: page !== undefined,
       allowMs: pages.reduce((sum, one) => sum + (one?.allowMs ?? 0), 0),
-      optional: steps.length > 0 && steps.every(isExtra),
-      ends: typographic(ends.get(slug) ?? ''),
+      optional: steps.length > 0 && steps.every(step => leavesOut('route', step)),
+      ends: typographic(ends),
     };
   };
   return {
@@ -68,26 +64,6 @@ export function shownOutline(folder: string, { outline, manifest }: CompiledBook
       })),
     })),
   };
-}
-
-/** The lines `ends` of the book's outline, by page; they are for the outline page alone. */
-function readEnds(folder: string): Map<string, string> {
-  const file = [join(folder, 'content', 'book.yaml'), join(folder, 'book.yaml')].find(existsSync);
-  if (!file) return new Map();
-  interface Page {
-    slug: string;
-    ends?: string;
-  }
-  const book = parse(readFileSync(file, 'utf8')) as {
-    parts?: { slug: string; chapters?: (Page & { pages?: Page[] })[] }[];
-  };
-  return new Map(
-    (book.parts ?? []).flatMap(part =>
-      (part.chapters ?? [])
-        .flatMap(chapter => [chapter, ...(chapter.pages ?? [])])
-        .map(({ slug, ends }) => [`${part.slug}/${slug}`, ends ?? ''] as const),
-    ),
-  );
 }
 
 /** The chapter of a page, with its part; undefined for a page that is no chapter's. */

@@ -120,7 +120,7 @@ test('an outline is held to what is there', async context => {
     'content/docs/a.mdx': page('A', ''),
   });
   assert.deepEqual(brief((await readBook(broken)).findings), [
-    "content/book.yaml:1:9 outline: the outline isn't valid YAML",
+    "content/book.yaml:1:9 outline: this isn't valid YAML: Flow sequence in block collection must be sufficiently indented and end with a ]",
   ]);
 });
 

@@ -8,12 +8,10 @@ import { KfsError } from '../../base/errors.ts';
 import { type CompiledChapter, compileChapter } from './chapter.ts';
 import { BookError, type Finding } from './finding.ts';
 import { healthTestsIn } from './health.ts';
-import { hooksOf } from './hooks.ts';
 import { withIncluded } from './included.ts';
 import type { Chapter, Manifest, Page } from './manifest.ts';
 import { cachedManifest } from './manifest-cache.ts';
 import { type Outline, type OutlineChapter, outlineFromFiles, outlineFromYaml } from './outline.ts';
-import { proceduresOf } from './procedures.ts';
 import { routeOf } from './routes.ts';
 import { crossFindings } from './rules/cross.ts';
 import { troublesOf } from './troubles.ts';
@@ -89,6 +87,9 @@ async function chapterFiles(docs: string): Promise<string[]> {
   }
 }
 
+/** The first edition has no `hooks`, and `--book` must still open it. */
+const FIRST_HOOKS = { config: 'os-config', remove: 'scale-gone' };
+
 function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
   const steps = compiled.flatMap(one => one.steps);
   const pages = new Map(compiled.map(({ page }) => [page.slug, page]));
@@ -106,14 +107,22 @@ function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
   };
   const troubles = compiled.flatMap(({ page, parsed }) => troublesOf(parsed.troubles, page.slug, page.title));
   const exercises = compiled.flatMap(({ parsed }) => parsed.exercises);
+  const { hooks = FIRST_HOOKS, procedures, equivalent, retired, routes } = outline.settings;
+  // An entry with an unknown step is left out, so that no command runs a part of it.
+  const existing = <Ids extends string | string[]>(written: Partial<Record<string, Ids>>) =>
+    Object.fromEntries(
+      Object.entries(written).filter(([, ids]) =>
+        [ids].flat().every(id => steps.some(step => step.id === id)),
+      ),
+    ) as Record<string, Ids>;
   return {
     format: 1,
     ...contents,
-    hooks: hooksOf(outline.hooks, steps),
-    ...(outline.procedures && { procedures: proceduresOf(outline.procedures, steps) }),
-    ...(outline.equivalent && { equivalent: outline.equivalent }),
-    ...(outline.retired && { retired: outline.retired }),
-    ...(outline.routes && { routes: outline.routes.routes.map(route => routeOf(route, contents)) }),
+    hooks: existing(hooks),
+    ...(procedures && { procedures: existing(procedures) }),
+    ...(equivalent && { equivalent }),
+    ...(retired && { retired }),
+    ...(routes && { routes: routes.map(route => routeOf(route, contents)) }),
     ...(troubles.length > 0 && { troubles }),
     ...(exercises.length > 0 && { exercises }),
     health: healthTestsIn(compiled),

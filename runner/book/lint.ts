@@ -9,13 +9,9 @@ import { join, sep } from 'node:path';
 import { type CompiledBook, readBook } from './compile.ts';
 import { type Finding, sortFindings } from './finding.ts';
 import { type GlossaryTerm, readGlossary, termId } from './glossary.ts';
-import { hookFindings } from './hooks.ts';
-import { includedFindings } from './included.ts';
 import { placeNotes } from './notes.ts';
 import { pagesOf } from './outline.ts';
 import { isRead } from './parse.ts';
-import { procedureFindings } from './procedures.ts';
-import { routeFindings } from './routes.ts';
 import { blackBox } from './rules/black-box.ts';
 import { crlf } from './rules/crlf.ts';
 import { drillFindings } from './rules/drills.ts';
@@ -27,6 +23,7 @@ import { headings } from './rules/headings.ts';
 import { links, type Site } from './rules/links.ts';
 import { oneForm } from './rules/one-form.ts';
 import { pythonPrograms } from './rules/python-programs.ts';
+import { referenceFindings } from './rules/references.ts';
 import { stepTexts, type TextRule } from './rules/rule.ts';
 import { secrets } from './rules/secrets.ts';
 import { shellPrograms } from './rules/shell-programs.ts';
@@ -92,10 +89,7 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
       ...linted.flatMap(({ findings }) => findings),
       ...turnFindings(book.manifest),
       ...drillFindings(book.manifest),
-      ...hookFindings(book.outline.hooks, book.manifest.hooks),
-      ...includedFindings(book.outline, book.manifest.steps),
-      ...routeFindings(book.outline.routes, book.manifest),
-      ...procedureFindings(book.outline.procedures, book.manifest.steps),
+      ...referenceFindings(book.outline, book.manifest),
     ]),
     notices: linted.flatMap(({ notice }) => notice ?? []),
     chapters: book.manifest.chapters.length,

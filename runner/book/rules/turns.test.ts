@@ -50,11 +50,10 @@ test('the steps of a turn are adjacent, no step needs a drill, and hooks name st
     step('b', 'true', 'on="all" drill'),
     step('c', 'true', 'on="all" inturn="t" needs="b"'),
   ];
-  assert.deepEqual((await found(t, steps, 'hooks: { config: a, remove: gone, other: a }')).sort(), [
+  assert.deepEqual((await found(t, steps, 'hooks: { config: a, remove: gone }')).sort(), [
     '`c` needs the drill `b`',
+    '`hooks.remove` names `gone`, which is no step',
     'another step comes between `c` and the rest of the turn `t`',
-    'the hook `remove` names `gone`, which is no step',
-    'there is no hook `other`',
   ]);
 });
 
@@ -65,15 +64,8 @@ test('a procedure names steps, and one that must be asked for needs no turn', as
     HEALTH,
   ];
   assert.deepEqual(await found(t, steps, 'procedures: { good: [a], bad: [a, gone] }'), [
-    'the procedure `bad` names `gone`, which is no step',
+    '`procedures.bad[1]` names `gone`, which is no step',
   ]);
-});
-
-test('`included` names pages and steps', async t => {
-  assert.deepEqual(
-    (await found(t, [step('a', 'true', 'on="all"')], 'included: { no/where: [a, b] }')).sort(),
-    ['`included` names `b`, which is no step', '`included` names `no/where`, which is no page'],
-  );
 });
 
 test('the former flags mean the same as `when`, and no declaration changes a digest', () => {

@@ -1,4 +1,5 @@
 /** Builds a new cluster with the book's steps, and gives it the volumes and the etcd of a backup. */
+import { leavesOut } from '../../book/left-out.ts';
 import type { Manifest, Step } from '../../book/manifest.ts';
 import { findStep, stepById } from '../../book/order.ts';
 import { isComplete } from '../../events.ts';
@@ -116,8 +117,7 @@ function neededBy(manifest: Manifest, steps: Step[]): Set<Step> {
 function isRequired(manifest: Manifest, step: Step): boolean {
   const { examples = '' } = manifest.hooks;
   const choosesExamples = step.either !== undefined && step.either === findStep(manifest, examples)?.either;
-  const isOptional = step.drill || step.lesson || step.migrates || step.example || step.asked;
-  return !isOptional && !choosesExamples && step.kind !== 'show';
+  return !leavesOut('rebuild', step) && !choosesExamples && step.kind !== 'show';
 }
 
 function openCells({ runner }: Pick<Operator, 'runner'>, steps: Step[]): CellRef[] {

@@ -1,4 +1,5 @@
 /** The cells that an upgrade runs again. */
+import { leavesOut } from '../../book/left-out.ts';
 import type { Step } from '../../book/manifest.ts';
 import type { Cell } from '../../events.ts';
 import type { Cells } from '../../run/cells/derive.ts';
@@ -47,7 +48,8 @@ function additions(book: Book, cells: Cells, needs: CellRef[]): Cell[] {
   const needed = new Set(needs.map(keyOf));
   return all.filter((cell, index) => {
     const step = book.step(cell.step)!;
-    const isChoice = step.destroys || step.handsMs || step.either || step.example || step.notRun;
+    const isChoice =
+      step.destroys || step.handsMs || step.either || step.notRun || leavesOut('addition', step);
     if (cell.status !== 'todo' || step.kind !== 'step' || isChoice || !belongs(cells, step, cell))
       return false;
     const isFurther = (other: Cell) =>
@@ -60,8 +62,7 @@ function additions(book: Book, cells: Cells, needs: CellRef[]): Cell[] {
 
 const belongs = (cells: Cells, step: Step, { subject }: CellRef): boolean =>
   step.kind !== 'show' &&
-  !step.drill &&
-  !step.lesson &&
+  !leavesOut('upgrade', step) &&
   !cells.skipped(step) &&
   !cells.standIn(step, subject);
 

@@ -3,6 +3,7 @@
  * book. Without new machines, that's what is left after a removal, or for a machine that was off.
  */
 
+import { leavesOut } from '../../book/left-out.ts';
 import type { Step } from '../../book/manifest.ts';
 import { contentsOf, followsMachines } from '../../plan/variables.ts';
 import type { Cells } from '../cells/derive.ts';
@@ -43,8 +44,7 @@ export function joining(
     return changed.length > 0 && changed.every(followsMachines);
   };
 
-  const isOptional: Rule = step =>
-    Boolean(step.drill || step.lesson || step.migrates || step.byHand || cells.skipped(step));
+  const isOptional: Rule = step => leavesOut('join', step) || Boolean(cells.skipped(step));
   const waitsForAbsent: Rule = (step, { subject }) =>
     absent.includes(subject) || (step.allMachines === true && absent.length > 0);
   // A new machine's installation is only checked. Any other work by hand needs somebody who is there.

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileBook } from '../../book/compile.ts';
-import { routeFindings, routeNamed } from '../../book/routes.ts';
+import { routeNamed } from '../../book/routes.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { standingOf } from '../../progress.ts';
 import { CHECKOUT } from '../../state.ts';
@@ -49,13 +49,4 @@ test("the lab's route begins with its own time, and not with the time to read it
   const { leftMs } = standing(new Simulation(manifest, plan), 'see-it-work');
   const { allowMs } = routeNamed(manifest, 'see-it-work');
   assert.ok(leftMs <= allowMs && leftMs > 0.9 * allowMs, String(leftMs));
-});
-
-test('lint names what a route has and the book lacks', () => {
-  const route = { name: 'r', title: '', about: '', has: ['one-machine', 'nowhere'] };
-  const findings = routeFindings({ routes: [route], place: { file: '', line: 1, column: 1 } }, manifest);
-  assert.deepEqual(
-    findings.map(({ what }) => what),
-    ["the route `r` names `nowhere`, which isn't in the book"],
-  );
 });

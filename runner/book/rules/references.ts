@@ -1,0 +1,65 @@
+/** Every name in `book.yaml` must lead to something in the book, and only to one thing. */
+import { formatPath, type PlanPath } from '../../plan/issue.ts';
+import { placeOf } from '../../plan/source.ts';
+import type { Finding } from '../finding.ts';
+import type { Manifest } from '../manifest.ts';
+import { namesIn } from '../named.ts';
+import type { Outline } from '../outline.ts';
+import { suggestion } from '../schema.ts';
+
+export function referenceFindings({ settings, source }: Outline, book: Manifest): Finding[] {
+  if (!source) return [];
+  const findings: Finding[] = [];
+  const report = (path: PlanPath, what: string, mend: string) => {
+    const rule = ['hooks', 'procedures', 'included'].includes(String(path[0])) ? 'hooks' : 'outline';
+    const place = placeOf(source, path);
+    findings.push({ place, rule, what: `\`${formatPath(path)}\` ${what}`, why: "it wouldn't work", mend });
+  };
+  const steps = book.steps.map(({ id }) => id);
+  const known = {
+    step: steps,
+    page: book.chapters.flatMap(({ pages }) => pages.map(({ slug }) => slug)),
+    'part, page, or step': namesIn(book),
+  };
+  const expect = (kind: keyof typeof known, path: PlanPath, value: string | string[] = []) => {
+    for (const [index, name] of [value].flat().entries()) {
+      if (known[kind].includes(name)) continue;
+      const mend = suggestion(name, known[kind]) ?? `name a ${kind} of this book`;
+      report(Array.isArray(value) ? [...path, index] : path, `names \`${name}\`, which is no ${kind}`, mend);
+    }
+  };
+  const seen = new Set<string>();
+  const once = (path: PlanPath, name: string) => {
+    if (seen.has(`${path[0]} ${name}`)) report(path, `repeats \`${name}\``, 'list it only once');
+    seen.add(`${path[0]} ${name}`);
+  };
+
+  for (const key of ['hooks', 'procedures', 'retired', 'included'] as const)
+    for (const [name, ids] of Object.entries(settings[key] ?? {})) expect('step', [key, name], ids);
+  for (const id of Object.keys(settings.retired ?? {}))
+    if (steps.includes(id)) report(['retired', id], 'is still a step', 'remove the step or this line');
+  for (const [page, ids] of Object.entries(settings.included)) {
+    expect('page', ['included', page], page);
+    for (const [index, id] of ids.entries()) once(['included', page, index], id);
+  }
+  for (const [former, digest] of Object.entries(settings.equivalent ?? {}))
+    if (!book.steps.some(step => step.digest === digest))
+      report(
+        ['equivalent', former],
+        'names a digest that no step has',
+        'if the step has changed again, remove this line',
+      );
+  for (const [index, { name, has, lessons, to }] of (settings.routes ?? []).entries()) {
+    once(['routes', index], name);
+    expect('part, page, or step', ['routes', index, 'has'], has);
+    expect('page', ['routes', index, 'lessons'], lessons);
+    expect('step', ['routes', index, 'to'], to);
+  }
+  for (const [p, part] of settings.parts.entries())
+    for (const [c, { slug, pages }] of part.chapters.entries()) {
+      once(['parts', p, 'chapters', c], `${part.slug}/${slug}`);
+      for (const [i, page] of pages.entries())
+        once(['parts', p, 'chapters', c, 'pages', i], `${part.slug}/${page.slug}`);
+    }
+  return findings;
+}

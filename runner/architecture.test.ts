@@ -119,7 +119,7 @@ test('dependencies point one way: no layer imports what it may not', () => {
 });
 
 const isTest = (file: string): boolean =>
-  /\.(test|spec|bench)\.ts$|\/testing\/|(?<!commands)\/bench\.ts$|^e2e\//.test(file);
+  /\.(test|spec|bench)\.ts$|\/testing\/|^e2e\//.test(file);
 const outsideCli = (): string[] => sources().filter(file => layerOf(file) !== 'runner/cli');
 const containing = (files: string[], pattern: RegExp): string[] =>
   files.filter(file => pattern.test(readFileSync(join(ROOT, file), 'utf8')));

@@ -29,8 +29,6 @@ export interface Followed {
 
 interface Stream extends Followed {
   acked: number;
-  /** How much slower than it could the page shows, in milliseconds before each acknowledgement. */
-  slowMs: number;
   end: () => void;
 }
 
@@ -89,13 +87,13 @@ export class Page {
     throw new Error('no run was started');
   }
 
-  async follow(what: { run: string } | { shell: number }, slowMs = 0): Promise<Followed> {
+  async follow(what: { run: string } | { shell: number }): Promise<Followed> {
     const { stream } =
       'run' in what
         ? await this.ask({ type: 'attach', run: what.run, offset: 0 })
         : await this.ask({ type: 'attach.shell', shell: what.shell, offset: 0 });
     const { promise: ended, resolve: end } = Promise.withResolvers<void>();
-    const followed: Stream = { stream, bytes: 0, acked: 0, slowMs, heard: () => {}, ended, end };
+    const followed: Stream = { stream, bytes: 0, acked: 0, heard: () => {}, ended, end };
     this.#streams.set(stream, followed);
     for (const frame of this.#early.splice(0)) this.#output(frame);
     return followed;
@@ -130,8 +128,6 @@ export class Page {
     const offset = frame.offset + frame.bytes.length;
     if (offset - followed.acked < ACK_EVERY) return;
     followed.acked = offset;
-    const { stream, slowMs } = followed;
-    if (slowMs === 0) this.#say({ type: 'ack', stream, offset });
-    else setTimeout(() => this.#say({ type: 'ack', stream, offset }), slowMs);
+    this.#say({ type: 'ack', stream: followed.stream, offset });
   }
 }

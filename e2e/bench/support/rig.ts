@@ -12,9 +12,8 @@ import { startServer } from '../../../runner/server/server.ts';
 import { statePaths } from '../../../runner/state.ts';
 
 const MEGABYTE = 1024 * 1024;
-/** Bytes that the steps `flood` and `deluge` write. */
+/** Bytes that the steps `flood` and `local-flood` write. */
 export const FLOOD = 100 * MEGABYTE;
-export const DELUGE = 1024 * MEGABYTE;
 
 /** Writes so many bytes, all alike and without a line's end, which a PTY would change. */
 export const floodCommand = (bytes: number): string => `head -c ${bytes} /dev/zero | tr '\\0' x`;
@@ -25,7 +24,6 @@ export const RIG_BOOK = testBook({
     'show:true': { on: 'etcd', text: 'true\n' },
     'show:flood': flood(FLOOD, 'etcd'),
     'show:local-flood': flood(FLOOD, 'workstation'),
-    'show:deluge': flood(DELUGE, 'workstation'),
   },
 });
 export const RIG_PLAN = testPlan(['etcd']);

@@ -1,7 +1,7 @@
 /** Starts the rig and an sshd behind it, in a temporary folder; ends and removes both. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -48,12 +48,6 @@ export class Testbed implements AsyncDisposable {
     const page = await Page.open(this.url);
     this.#pages.push(page);
     return page;
-  }
-
-  /** The most memory that the rig has had, in MB. */
-  peak(): number {
-    const status = readFileSync(`/proc/${this.#rig!.pid}/status`, 'utf8');
-    return Number(/VmHWM:\s+(\d+)/.exec(status)?.[1]) / 1024;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

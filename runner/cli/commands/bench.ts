@@ -30,10 +30,7 @@ export function register(cli: Command): void {
 }
 
 function benchmarks(names: string[]): string[] {
-  const files = globSync(['{runner,lab,software,components,e2e}/**/{bench,*.bench}.ts'], {
-    cwd: CHECKOUT,
-  }).sort();
-  const benches = files.filter(file => file !== 'runner/cli/commands/bench.ts');
+  const benches = globSync('{lab,e2e}/**/*.bench.ts', { cwd: CHECKOUT }).sort();
   const unknown = names.find(name => !benches.some(file => file.includes(name)));
   if (unknown !== undefined)
     throw new KfsError('usage', `there is no benchmark ${unknown}`, {

@@ -118,8 +118,7 @@ test('dependencies point one way: no layer imports what it may not', () => {
   assert.deepEqual(wrong, []);
 });
 
-const isTest = (file: string): boolean =>
-  /\.(test|spec|bench)\.ts$|\/testing\/|^e2e\//.test(file);
+const isTest = (file: string): boolean => /\.(test|spec|bench)\.ts$|\/testing\/|^e2e\//.test(file);
 const outsideCli = (): string[] => sources().filter(file => layerOf(file) !== 'runner/cli');
 const containing = (files: string[], pattern: RegExp): string[] =>
   files.filter(file => pattern.test(readFileSync(join(ROOT, file), 'utf8')));

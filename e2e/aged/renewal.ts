@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inDays } from '../../lab/network/time.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import { stepsThatDeliver } from '../../runner/cluster/renew.ts';
+import { stepsThatDeliver } from '../../runner/cluster/testing/delivering.ts';
 import { type Change, init } from '../../runner/pki/init.ts';
 import { inventory } from '../../runner/pki/inventory.ts';
 import { loadPlan } from '../../runner/plan/load.ts';

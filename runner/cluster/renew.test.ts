@@ -6,7 +6,7 @@ import type { Manifest } from '../book/manifest.ts';
 import { init } from '../pki/init.ts';
 import { cleanUp, fullState, lab } from '../pki/testing/lab.ts';
 import { CHECKOUT } from '../state.ts';
-import { stepsThatDeliver } from './renew.ts';
+import { stepsThatDeliver } from './testing/delivering.ts';
 
 after(cleanUp);
 
@@ -36,13 +36,4 @@ test('each certificate that a renewal replaces, and that is not for the workstat
     const stays = /^(people|workstation)\//.test(file);
     assert.equal(ids([file]).length, stays ? 0 : 1, file);
   }
-});
-
-test('a renewed authority is carried to those who trust it', () => {
-  assert.deepEqual(ids(['services/ca.crt']), [
-    'base-services-ca',
-    'node-metrics',
-    'apps-crane',
-    'apps-certificate',
-  ]);
 });

@@ -23,6 +23,11 @@ The passphrase comes from --passphrase-file. Without this option, the command
 asks for it on the terminal, or reads it from standard input if there's no
 terminal.`;
 
+const AFTER_RENEWAL = `
+A running cluster still uses the old certificates. To replace them:
+  kfs renew
+`;
+
 export function register(cli: Command): void {
   const pki = cli.command('pki').description('create, renew, back up, and restore keys and certificates');
   registerMaking(pki);
@@ -57,8 +62,7 @@ interface MakeFlags {
 }
 
 async function make(command: Command, parts: string[], flags: MakeFlags, due: boolean): Promise<void> {
-  const context = globals(command);
-  const { paths, json } = context;
+  const { paths, json } = globals(command);
   assertHere(paths.journal);
   const plan = loadPlan(paths.plan);
   const options: Options = { due, all: flags.all ?? false };
@@ -72,9 +76,7 @@ async function make(command: Command, parts: string[], flags: MakeFlags, due: bo
   const { init } = await import('../../pki/init.ts');
   const changes = init(plan, paths, options);
   print(json, changes, toldChanges(changes));
-  if (!due || json) return;
-  const { adviceAfterRenewal } = await import('../../cluster/renew.ts');
-  process.stdout.write(await adviceAfterRenewal(context, plan, changes));
+  if (due && !json && changes.length > 0) process.stdout.write(AFTER_RENEWAL);
 }
 
 const knownPart = (name: string): Part => known(name, [...PARTS]) as Part;

@@ -44,5 +44,7 @@ test('a person sees it with the state of the steps, and a program gets no other 
 test('after the renewal the notice is gone', () => {
   const renewed = kfs(state, 'pki', 'renew');
   assert.equal(renewed.status, 0, renewed.stderr);
+  assert.match(renewed.stdout, /To replace them:\n {2}kfs renew\n$/);
+  assert.doesNotMatch(kfs(state, 'pki', 'renew').stdout, /kfs renew/);
   assert.equal(kfs(state, 'status', 'before').stderr, '');
 });

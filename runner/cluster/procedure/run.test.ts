@@ -12,7 +12,7 @@ import { NEVER_STARTED } from '../../run/attempt/never-started.ts';
 import { testPlan } from '../../run/testing/book.ts';
 import { Simulation } from '../../run/testing/simulation.ts';
 import { CHECKOUT, statePaths } from '../../state.ts';
-import { stepsThatDeliver } from '../renew.ts';
+import { stepsThatDeliver } from '../testing/delivering.ts';
 import { ProcedureProgress } from './progress.ts';
 import { runProcedure, stepsOf, unsaved } from './run.ts';
 import { operatorOf } from './testing/operator.ts';

@@ -1,7 +1,6 @@
 /**
  * What the whole engine adds to a step `true` on a machine: asked for until recorded, and from a click in Chromium
- * to the first output on the page's WebSocket. Beside plain ssh over a shared connection. What the machine layer
- * alone adds is measured by runner/machine/bench.ts.
+ * to the first output on the page's WebSocket. Beside plain ssh over a shared connection.
  */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';

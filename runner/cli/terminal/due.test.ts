@@ -28,14 +28,14 @@ test('four months before the end there is a notice, and none before', () => {
   assert.equal(dueInWords(pki, inDays(243)), undefined);
   assert.equal(
     dueInWords(pki, inDays(244)),
-    '16 certificates are due for renewal: the first expires in 120 days',
+    '19 certificates are due for renewal: the first expires in 120 days',
   );
   assert.match(dueInWords(pki, inDays(367))!, /: the first expired \d days ago$/);
   assert.equal(dueInWords(emptyState().pki), undefined);
 });
 
 test('a person sees it with the state of the steps, and a program gets no other output than before', () => {
-  const notice = /16 certificates are due for renewal: the first expires in 64 days\n {2}→ kfs renew/;
+  const notice = /19 certificates are due for renewal: the first expires in 64 days\n {2}→ kfs renew/;
   assert.match(kfs(state, 'status', 'before').stderr, notice);
   assert.match(kfs(state, 'run', '--to', 'first-step').stderr, notice);
   assert.equal(kfs(state, 'status', 'before', '--json').stderr, '');

@@ -225,28 +225,28 @@ parts:
             ends: The registry keeps its images on Ceph.
           - slug: storage-rights
             title: Protect the registry's files
-            ends: The key of a node can’t change an image.
+            ends: A node's Ceph key can’t modify an image.
           - slug: storage-one-writer
             title: Enforce ReadWriteOnce
-            ends: Only one machine at a time gets a volume with the mode ReadWriteOnce.
+            ends: Only one node at a time can use a ReadWriteOnce volume.
           - slug: storage-driver
             title: A CSI driver for RBD
             ends: Every node can lock and mount a block device.
           - slug: storage-block-class
             title: The block StorageClass
-            ends: New claims get block devices.
+            ends: New PersistentVolumeClaims get block devices.
           - slug: storage-volumes
             title: Resize, snapshot, and clone
-            ends: A volume has grown, and a snapshot has brought a file back.
+            ends: You have expanded a volume, and restored a file from a snapshot.
           - slug: storage-move
             title: Migrate a PVC
             ends: The database has moved to a block device with its data.
           - slug: storage-exercises
             title: "Exercises: storage"
-            ends: You have found and repaired a fault.
+            ends: You have found and fixed a storage problem.
       - slug: proof
         title: Test the cluster
-        ends: Everything works again after a power failure.
+        ends: The whole cluster passes its tests, even after a power failure.
         pages:
           - slug: proof-conformance
             title: Conformance tests
@@ -256,7 +256,7 @@ parts:
             ends: Everything recovers after a power failure.
           - slug: proof-first-week
             title: Running everyday workloads
-            ends: Ordinary programs run, and you know the cure for each refusal.
+            ends: Ordinary applications run, and you know how to allow what the cluster rejects.
           - slug: proof-debugging
             title: Why doesn't my pod run?
             ends: You can find out why a pod fails, and roll back a Deployment.

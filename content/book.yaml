@@ -312,26 +312,26 @@ parts:
     chapters:
       - slug: applications
         title: Your applications
-        ends: A real application answers at its own name, for every device in your home.
+        ends: Every device in your home can open a real application by name.
         pages:
           - slug: applications-addresses
             title: Load balancing with MetalLB
-            ends: A Service has an address in your network.
+            ends: A LoadBalancer Service has an address in your network.
           - slug: applications-door
             title: Ingress and the Gateway API
-            ends: The door answers with a certificate that you can verify.
+            ends: The ingress controller responds with a certificate that you can verify.
           - slug: applications-names
             title: DNS and TLS for your devices
-            ends: Your devices find your sites, and trust your CA for one domain.
+            ends: Your devices resolve your sites' names, and trust your CA for one domain.
           - slug: applications-own
             title: Deploy your own image
-            ends: An image of your own runs as a web site.
+            ends: Your own image runs as a website.
           - slug: applications-news
             title: Miniflux and PostgreSQL
             ends: You have logged in to Miniflux.
           - slug: applications-drills
             title: Rolling updates under load
-            ends: The application has survived a power failure.
+            ends: Updates drop no requests, and the application has survived a power failure.
           - slug: applications-conformance
             title: Gateway API conformance
             ends: Your build of Traefik has passed the Gateway API's tests for HTTP.

@@ -206,6 +206,7 @@ test('a report fills in a machine, but a used disk only with its serial number',
   await card.getByLabel('Serial numbers').fill('OFFICE0-n1');
   await page.keyboard.press('Enter');
   await expect(card.getByLabel('Data disks')).toHaveValue('system');
+  await expect(card).toContainText('is the only disk that can hold the system');
   await page.getByRole('button', { name: 'Save' }).click();
   const saved = () => readFileSync(join(runner.state, 'cluster.yaml'), 'utf8');
   await expect.poll(saved).toMatch(/by-serial\/OFFICE0-n1.*contents: erase/s);

@@ -16,6 +16,9 @@ const ENGINE = [
   'runner/run',
 ];
 
+/** The image and the plan must agree on these numbers. */
+const DISK_LIMITS = 'software/os-image/dracut/35kfs/disk-limits.json';
+
 /** Which layers may be imported by which, beside `base`; what is not listed may not. Types count like values. */
 const MAY_IMPORT: Record<string, string[]> = {
   base: [],
@@ -26,7 +29,8 @@ const MAY_IMPORT: Record<string, string[]> = {
   'runner/events.ts': ['runner/book'],
   'runner/progress.ts': ['runner/book', 'runner/events.ts'],
   'runner/book': ['runner/plan'],
-  'runner/plan': ['runner/state.ts'],
+  [DISK_LIMITS]: [],
+  'runner/plan': ['runner/state.ts', DISK_LIMITS],
   'runner/machine': [],
   'runner/pki/summary.ts': [],
   'runner/pki': ['runner/state.ts', 'runner/plan', 'runner/pki/summary.ts'],

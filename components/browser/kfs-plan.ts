@@ -13,7 +13,7 @@ import { announce } from './announce.ts';
 import { h, setText, show, withCode } from './dom.ts';
 import { labelOf, type Path, valueAt, withEdit } from './plan-edits.ts';
 import { type PlanField, planField, problemWords } from './plan-field.ts';
-import { reportFields } from './plan-report.ts';
+import { diskNotes, reportFields } from './plan-report.ts';
 import { type Section, sectionsOf } from './plan-sections.ts';
 import { ask } from './runner.ts';
 import { store } from './store.ts';
@@ -171,10 +171,12 @@ export class KfsPlan extends HTMLElement {
       { class: 'kfs-machine-card', 'aria-label': title },
       h('div', { class: 'kfs-card-head' }, h('h3', {}, title), index > 0 && remove),
       h('div', { class: 'kfs-fields' }, ...keys.map(key => this.#field(view, ['machines', index, key]))),
-      reportFields(async fields => {
+      reportFields(async ({ fields, notes }) => {
         for (const [key, value] of Object.entries(fields)) this.#change(['machines', index, key], value);
         await this.#look(true);
-        this.querySelectorAll('.kfs-machine-card')[index]?.querySelector('input')?.focus();
+        const card = this.querySelectorAll('.kfs-machine-card')[index];
+        card?.append(diskNotes(notes));
+        card?.querySelector('input')?.focus();
         announce(`${name} has the card and the disks of the report. Check them, and save the plan.`);
       }),
     );

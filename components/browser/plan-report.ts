@@ -3,7 +3,7 @@ import { MAX_MESSAGE, type Replies } from '../../runner/protocol/messages.ts';
 import { freshId, h, show, withCode } from './dom.ts';
 import { ask } from './runner.ts';
 
-export function reportFields(fill: (fields: Replies['plan.report']) => Promise<void>): HTMLElement {
+export function reportFields(fill: (reply: Replies['plan.report']) => Promise<void>): HTMLElement {
   const file = h('input', { id: freshId('report'), type: 'file', accept: '.json' });
   const erase = h('input', { id: freshId('erase'), type: 'text', spellcheck: 'false', autocomplete: 'off' });
   const problem = h('p', { class: 'kfs-problem', role: 'alert', hidden: true });
@@ -18,8 +18,8 @@ export function reportFields(fill: (fields: Replies['plan.report']) => Promise<v
     if (chosen.size > MAX_MESSAGE / 8) return say('This file is too large for a report.');
     const text = await chosen.text().catch(() => undefined);
     if (text === undefined) return say('This file can’t be read. Choose it again.');
-    const fields = await ask({ type: 'plan.report', text, erase: erase.value }, say);
-    if (fields) await fill(fields);
+    const reply = await ask({ type: 'plan.report', text, erase: erase.value }, say);
+    if (reply) await fill(reply);
   };
   erase.addEventListener('keydown', event => {
     if (event.key !== 'Enter') return;
@@ -45,6 +45,10 @@ export function reportFields(fill: (fields: Replies['plan.report']) => Promise<v
     h('button', { type: 'button', class: 'kfs-button', onclick: () => void read() }, 'Fill in'),
   );
 }
+
+/** Why the runner has chosen these disks. */
+export const diskNotes = (notes: string[]): HTMLElement =>
+  h('ul', { class: 'kfs-help' }, ...notes.map(note => h('li', {}, ...withCode(note))));
 
 const labelled = (input: HTMLInputElement, label: string, help: string): HTMLElement =>
   h(

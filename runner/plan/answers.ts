@@ -5,7 +5,7 @@ import { contains, formatAddress, parseAddress, parseRange } from './addresses.t
 import { mac, normalMac } from './fields.ts';
 import type { PlanPath } from './issue.ts';
 import { ROLES, type Role, SYSTEM_DISK } from './plan.ts';
-import { machineFromReport, readReport } from './report.ts';
+import { type GivenMachine, machineFromReport, readReport } from './report.ts';
 import type { WrittenPlan } from './schema.ts';
 
 export type WrittenMachine = WrittenPlan['machines'][number];
@@ -26,7 +26,7 @@ export interface Answers {
   mirrorPort?: number;
   sshUser?: string;
   sshKey?: string;
-  machine?: Partial<WrittenMachine>[];
+  machine?: GivenMachine[];
 }
 
 const MACHINE_KEYS = [
@@ -47,7 +47,7 @@ const MACHINE_FORM =
   'name=n1,mac=52:54:00:00:00:01,address=192.168.1.21,disk=/dev/sda,data=/dev/sdb,roles=etcd+control';
 
 /** `name=n1,mac=…,address=…,disk=…,data=a+b,roles=etcd+control`; data and roles are lists, by `+`. */
-export function parseMachine(text: string): Partial<WrittenMachine> {
+export function parseMachine(text: string): GivenMachine {
   const machine: Record<string, unknown> = {};
   const parts = text
     .split(',')
@@ -71,7 +71,7 @@ export function parseMachine(text: string): Partial<WrittenMachine> {
 
 type MachineKeys = Partial<WrittenMachine> & { report?: string; erase?: string };
 
-function withReport({ report, erase, ...given }: MachineKeys): Partial<WrittenMachine> {
+function withReport({ report, erase, ...given }: MachineKeys): GivenMachine {
   if (report !== undefined) return machineFromReport(readReport(report), erase, given);
   if (erase === undefined) return given;
   throw new KfsError('usage', '`erase=` names a disk of a report, but the machine has no report', {

@@ -1,4 +1,5 @@
 /** What keeps a valid plan from the book's end. Such a plan still loads, so that a cluster made with it keeps working. */
+import LIMITS from '../../software/os-image/dracut/35kfs/disk-limits.json' with { type: 'json' };
 import { type ParsedPlan, parsePlan } from './load.ts';
 import { subjectsOf } from './plan.ts';
 import { placeOf, readSource } from './source.ts';
@@ -12,7 +13,7 @@ export function parseFinishablePlan(text: string, file: string): ParsedPlan {
     path,
     place: placeOf(readSource(text, file), path),
     what: "no machine has the role storage, so the book can't get past Ceph",
-    next: 'give the first machine that role and a data disk. If it has only one disk, write `system` as its data disk',
+    next: `give the first machine that role and a data disk. If its only disk has ${LIMITS.sharedGiB} GiB or more, write \`system\` as its data disk`,
   };
   return { issues: [issue] };
 }

@@ -19,6 +19,7 @@ test('a disk with Windows gets into the plan only by its whole serial number', (
     disk: windows.path,
     data: ['system'],
     contents: 'erase',
+    notes: [`${windows.path} is the only disk that can hold the system`],
   });
   for (const more of ['', ',contents=erase', `,disk=/dev/sda,data=${windows.path}`])
     assert.throws(() => parseMachine(`report=${FILE}${more}`), /isn't empty: OFFICE0-n1 \(42 GiB.*Microsoft/);
@@ -38,7 +39,9 @@ test('a used disk does not get in under another name', () => {
 });
 
 test('beside an empty disk, a used one is left alone unless it is confirmed', () => {
-  assert.deepEqual(machineFromReport(having(windows, blank)), { mac, disk: blank.path, data: ['system'] });
+  const { notes, ...machine } = machineFromReport(having(windows, blank));
+  assert.deepEqual(machine, { mac, disk: blank.path, data: ['system'] });
+  assert.equal(notes!.at(-1), `${windows.path} stays unused, because it isn't empty`);
   assert.deepEqual(machineFromReport(having(windows, blank), ' OFFICE0-n1 ').data, [blank.path]);
   assert.deepEqual(machineFromReport(having(blank), '', { roles: ['node'] }).data, []);
 });
@@ -46,6 +49,26 @@ test('beside an empty disk, a used one is left alone unless it is confirmed', ()
 test('neither a failing disk nor a removable one is proposed', () => {
   for (const fault of [{ smart: 'failing' as const }, { removable: true }])
     assert.throws(() => machineFromReport(having({ ...blank, ...fault })), /can't be installed/);
+});
+
+test('a disk that the installer would refuse is refused, also if the reader names it', () => {
+  const small = having({ ...blank, size: 32 * 2 ** 30 });
+  for (const given of [{}, { disk: blank.path }])
+    assert.throws(
+      () => machineFromReport(small, '', { ...given, data: ['system'] }),
+      /32 GiB, but .* needs 40 GiB/,
+    );
+  const named = { disk: blank.path, data: [] };
+  assert.throws(() => machineFromReport(having({ ...blank, sector: 4096 }), '', named), /sectors of 4096/);
+  assert.match(
+    machineFromReport(having({ ...blank, removable: true }), '', named).notes![0]!,
+    /warning: .* on USB/,
+  );
+  assert.throws(
+    () => machineFromReport(having({ ...windows, size: 8e9 })),
+    /needs 16 GiB/,
+    "erasing wouldn't help",
+  );
 });
 
 test('the card is the one with the cable', () => {

@@ -3,9 +3,9 @@ import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { z } from 'zod';
 import { KfsError } from '../../base/errors.ts';
-import { chooseDisks } from './choose-disks.ts';
+import { type Chosen, chooseDisks, diskWarnings, unfit } from './choose-disks.ts';
 import { disk, mac } from './fields.ts';
-import type { PlannedMachine } from './plan.ts';
+import { type PlannedMachine, SYSTEM_DISK } from './plan.ts';
 
 const reportSchema = z.object({
   format: z.literal(1),
@@ -26,6 +26,8 @@ const reportSchema = z.object({
 export type MachineReport = z.infer<typeof reportSchema>;
 type Disk = MachineReport['disks'][number];
 type Fields = Partial<PlannedMachine>;
+/** `notes` explain the choice of its disks to the reader, and don't go into the plan. */
+export type GivenMachine = Fields & { notes?: string[] };
 
 const MOST_BYTES = 100_000;
 const WHERE = 'use a file that ends in .json, from the directory `reports` of the report stick';
@@ -58,53 +60,68 @@ export function parseReport(text: string, name = 'this file'): MachineReport {
 }
 
 /**
- * What is `given` wins. A disk that isn't empty gets into the plan only if `erase` has its serial number. Several
- * numbers are joined with `+`.
+ * What is `given` wins, unless the installer would refuse it. A disk that isn't empty gets into the plan only if `erase`
+ * has its serial number. Several numbers are joined with `+`.
  */
-export function machineFromReport(report: MachineReport, erase = '', given: Fields = {}): Fields {
+export function machineFromReport(report: MachineReport, erase = '', given: Fields = {}): GivenMachine {
   const confirmed = confirmedDisks(report.disks, erase);
   const kept = report.disks.filter(one => !one.empty && !confirmed.includes(one));
-  const isNamed = ({ path }: Disk) => path === given.disk || given.data?.includes(path);
-  if (kept.some(isNamed)) throw unconfirmed(kept.filter(isNamed));
-  // Another name, such as /dev/sda, might lead to a disk that isn't empty.
-  const unknown = [given.disk, ...(given.data ?? [])].find(
-    name => name?.startsWith('/') && !report.disks.some(({ path }) => path === name),
-  );
-  if (unknown)
-    throw refusal(
-      `the report has no disk ${unknown}`,
-      `use one of its names: ${report.disks.map(({ path }) => path).join(', ')}`,
-    );
+  const named = namedDisks(report.disks, given, kept);
+  const stores = given.roles?.includes('storage') ?? true;
+  const data = given.data ?? (stores ? undefined : []);
   if (given.disk && !given.data)
     throw refusal(
       'the machine has a system disk of your choice, but no data disks',
       'add `data=`, or leave out `disk=`',
     );
-  const proposed = given.disk
-    ? {}
-    : proposeDisks(
-        report.disks.filter(one => !isNamed(one)),
-        kept,
-      );
-  const stores = given.roles?.includes('storage') ?? true;
-  const machine = {
-    mac: given.mac ?? cardWithCable(report),
-    ...proposed,
-    ...(!stores && { data: [] }),
+  const free = report.disks.filter(one => !named.includes(one) && !kept.includes(one));
+  const { notes, ...disks } =
+    given.disk && data ? { disk: given.disk, data, notes: [] } : proposeDisks(free, kept, data);
+  return {
     ...given,
+    mac: given.mac ?? cardWithCable(report),
+    ...disks,
+    ...(confirmed.some(({ path }) => path === disks.disk) && { contents: 'erase' }),
+    notes: [...notes, ...diskWarnings(report.disks, disks)],
   };
-  return confirmed.some(({ path }) => path === machine.disk) ? { ...machine, contents: 'erase' } : machine;
 }
 
-function proposeDisks(disks: Disk[], kept: Disk[]): Fields {
-  const sound = disks.filter(({ removable, smart }) => !removable && smart !== 'failing');
-  const chosen = chooseDisks(sound.filter(one => !kept.includes(one)).map(one => ({ ...one, empty: true })));
-  if (typeof chosen !== 'string') return chosen;
-  const used = sound.filter(one => kept.includes(one));
+/** The disks that the reader has named. Throws if one of them can't be used in that way. */
+function namedDisks(disks: Disk[], { disk, data = [] }: Fields, kept: Disk[]): Disk[] {
+  const named = disks.filter(({ path }) => path === disk || data.includes(path));
+  const used = named.filter(one => kept.includes(one));
   if (used.length > 0) throw unconfirmed(used);
+  // Another name, such as /dev/sda, might lead to a disk that isn't empty.
+  const unknown = [disk, ...data].find(
+    name => name?.startsWith('/') && !named.some(({ path }) => path === name),
+  );
+  if (unknown)
+    throw refusal(
+      `the report has no disk ${unknown}`,
+      `use one of its names: ${disks.map(({ path }) => path).join(', ')}`,
+    );
+  for (const one of named) {
+    const why = unfit(one, one.path !== disk ? 'data' : data.includes(SYSTEM_DISK) ? 'shared' : 'system');
+    if (why)
+      throw refusal(
+        `${one.path} ${why}`,
+        'name another disk, or leave out `disk=` and `data=` to let kfs choose',
+      );
+  }
+  return named;
+}
+
+function proposeDisks(free: Disk[], kept: Disk[], data?: string[]): Chosen & { notes: string[] } {
+  const chosen = chooseDisks(free, data);
+  if (typeof chosen !== 'string') {
+    const unused = kept.map(({ path }) => `${path} stays unused, because it isn't empty`);
+    return { ...chosen, notes: [...chosen.notes, ...unused] };
+  }
+  const helpful = kept.filter(one => typeof chooseDisks([one], data) !== 'string');
+  if (helpful.length > 0) throw unconfirmed(helpful);
   throw refusal(
-    `the machine can't be installed: ${chosen}`,
-    "add a disk. Those that are removable or failing don't count",
+    `the machine can't be installed: ${chooseDisks([...free, ...kept], data)}`,
+    'add a suitable disk, and make the report again',
   );
 }
 

@@ -154,7 +154,8 @@ export interface Replies {
   route: null;
   runs: { runs: RunInfo[] };
   'plan.view': PlanView;
-  'plan.report': Record<string, PlanValue | null>;
+  /** `notes` say why these disks were chosen. */
+  'plan.report': { fields: Record<string, PlanValue | null>; notes: string[] };
   'plan.save': PlanView;
   certificates: { certificates: CertificateSummary[]; folder: string };
   /** `until`: ISO 8601. `serving`: machines are welcome, and the service that starts them runs. */

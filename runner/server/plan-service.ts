@@ -63,14 +63,15 @@ export class PlanService {
   }
 
   /** Null removes a field: what was allowed for the former disk must not hold for this one. */
-  report(text: string, erase: string): Record<string, PlanValue | null> {
+  report(text: string, erase: string): { fields: Record<string, PlanValue | null>; notes: string[] } {
     const {
       mac = null,
       disk = null,
       data = null,
       contents = null,
+      notes = [],
     } = machineFromReport(parseReport(text), erase);
-    return { mac, disk, contents, data };
+    return { fields: { mac, disk, contents, data }, notes };
   }
 
   save(edits: PlanEdit[], digest: string): PlanView {

@@ -59,6 +59,7 @@ test('a welcome machine gets the next name and address, a worker’s roles, and 
     said[0]!,
     /52:54:00:aa:bb:01\) is n2 now, 10\.77\.0\.12; system disk: \/dev\/sda; data disks: \/dev\/sdb$/,
   );
+  assert.match(said[1]!, /^n2: \/dev\/sda is a better system disk than \/dev\/sdb, because /);
   const { name, address, roles, disk: system, data, mac } = plan().machines[1]!;
   assert.deepEqual(
     [name, address, roles, system, data],
@@ -116,7 +117,8 @@ test('the command that is printed for such a machine works with its serial numbe
   await describe(description(NEW, disk('disk/by-serial/S1', 'used')), '192.0.2.9');
   const keys = said.at(-1)!.split('kfs plan add ')[1]!;
   assert.throws(() => parseMachine(keys), /no disk with the serial number/);
-  assert.deepEqual(parseMachine(keys.replace('NUMBER', 'S1')), {
+  const { notes: _, ...machine } = parseMachine(keys.replace('NUMBER', 'S1'));
+  assert.deepEqual(machine, {
     mac: NEW,
     disk: '/dev/disk/by-serial/S1',
     data: [],

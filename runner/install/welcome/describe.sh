@@ -22,14 +22,18 @@ if (($(date +%s) < $(date --date="$date" +%s))); then
 fi
 
 describe() {
-  local disk kind removable turns state
+  local disk removable turns transport state flags
   sed '/00:00:00:00:00:00/d; s/^/card /' /sys/class/net/*/address | sort -u
-  while read -r disk kind removable turns; do
-    [[ $kind == disk && $removable == 0 ]] || continue
-    state=used
+  for disk in $(own_disks); do
+    read -r removable turns transport < <(lsblk --nodeps --noheadings --raw --output RM,ROTA,TRAN "$disk")
+    # A forgotten USB stick doesn't make this somebody's PC. A disk in a USB case may, and doesn't call itself removable.
+    [[ $removable == 0 ]] || continue
+    state=used flags=
     if is_empty "$disk"; then state=empty; fi
-    echo "disk $(permanent_name "$disk") $(blockdev --getsize64 "$disk") $(blockdev --getss "$disk") $state $turns"
-  done < <(lsblk --nodeps --noheadings --raw --paths --output NAME,TYPE,RM,ROTA)
+    if [[ $transport == usb ]]; then flags+=" usb"; fi
+    if [[ $(timeout 30 smartctl --json --health "$disk" | jq .smart_status.passed) == false ]]; then flags+=" failing"; fi
+    echo "disk $(permanent_name "$disk") $(blockdev --getsize64 "$disk") $(blockdev --getss "$disk") $state $turns$flags"
+  done
 }
 
 udevadm settle

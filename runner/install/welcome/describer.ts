@@ -4,10 +4,10 @@
  * its own disk. All others are sent on to the installer, which asks whether they are armed.
  */
 import { readFile, stat } from 'node:fs/promises';
-import { type Chosen, chooseDisks, type FoundDisk } from '../../plan/choose-disks.ts';
+import { type Chosen, diskWarnings, type FoundDisk } from '../../plan/choose-disks.ts';
 import type { Armings, InstallMachine } from '../arming.ts';
 import type { OwnAddress } from '../own-address.ts';
-import { parseDisks } from './disks.ts';
+import { chooseUnattended, parseDisks } from './disks.ts';
 import type { Welcomes } from './welcome.ts';
 
 export interface Answer {
@@ -81,7 +81,7 @@ const waiting = ({ name }: InstallMachine): Answer => ({
 
 async function join(mac: string, disks: FoundDisk[], options: DescriberOptions): Promise<Answer> {
   const { enrollment, welcomes, tell } = options;
-  const chosen = chooseDisks(disks);
+  const chosen = chooseUnattended(disks);
   if (typeof chosen === 'string') {
     await welcomes.turnAway(mac);
     tell(`a new machine (${mac}) can't join, and goes on to its own disk: ${chosen}`);
@@ -97,6 +97,7 @@ async function join(mac: string, disks: FoundDisk[], options: DescriberOptions):
   const { name, address } = machine;
   const data = chosen.data.join(' ') || 'none';
   tell(`a new machine (${mac}) is ${name} now, ${address}; system disk: ${chosen.disk}; data disks: ${data}`);
+  for (const note of [...chosen.notes, ...diskWarnings(disks, chosen)]) tell(`${name}: ${note}`);
   return waiting(machine);
 }
 

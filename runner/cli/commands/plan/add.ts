@@ -6,8 +6,9 @@ import { parseMachine } from '../../../plan/answers.ts';
 import { loadPlan } from '../../../plan/load.ts';
 import { singleMemberAdvice } from '../../../plan/next-machines.ts';
 import { ofLab } from '../../../plan/plan.ts';
+import type { GivenMachine } from '../../../plan/report.ts';
 import { globals } from '../../context.ts';
-import { disksInWords } from './disks.ts';
+import { diskNotes, disksInWords } from './disks.ts';
 
 const HELP = `
 For a real machine, give its report or its MAC address. Everything else follows from the machines in your plan:
@@ -32,23 +33,22 @@ export function registerAdd(parent: Command): void {
     .action((words: string[], _flags: object, command: Command) => {
       const { paths, json } = globals(command);
       const plan = loadPlan(paths.plan);
-      const joining = addToPlan(
-        paths,
-        words.flatMap(word => meant(word, ofLab(plan))),
-      );
+      const given = words.flatMap(word => meant(word, ofLab(plan)));
+      const joining = addToPlan(paths, given);
       if (json) process.stdout.write(`${JSON.stringify(joining)}\n`);
       else
         for (const { name, address, roles } of joining)
           process.stdout.write(`added ${name}, ${address}: ${roles.join(', ')}\n`);
       const sharesDisk = joining.some(({ data }) => data?.includes('system'));
-      if (!json && (sharesDisk || words.some(word => /report\s*=/i.test(word))))
-        process.stdout.write(joining.map(disksInWords).join(''));
+      if (json) process.stderr.write(given.map(diskNotes).join(''));
+      else if (sharesDisk || given.some(({ notes }) => notes))
+        process.stdout.write(joining.map((machine, index) => disksInWords(machine, given[index])).join(''));
       const advice = singleMemberAdvice(loadPlan(paths.plan));
       if (advice) process.stderr.write(`${advice}\n`);
     });
 }
 
-function meant(word: string, lab: boolean): Parameters<typeof addToPlan>[1] {
+function meant(word: string, lab: boolean): GivenMachine[] {
   if (!/^[\d\s,]*$/.test(word)) return [parseMachine(word)];
   if (lab && Number(word) > 0 && Number(word) < 50) return Array.from({ length: Number(word) }, () => ({}));
   throw new KfsError('usage', `\`${word}\` says nothing of a machine`, {

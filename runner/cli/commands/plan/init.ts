@@ -13,7 +13,7 @@ import { renderState } from '../../../plan/render.ts';
 import { planJsonSchema, type WrittenPlan } from '../../../plan/schema.ts';
 import { BOOK_FOLDER } from '../../../state.ts';
 import { type Globals, globals, paint } from '../../context.ts';
-import { disksInWords } from './disks.ts';
+import { diskNotes, disksInWords } from './disks.ts';
 
 const EXAMPLES = `
 Without a terminal, or with --no-ask or --json, the command asks nothing, and
@@ -128,13 +128,17 @@ async function init({ paths, json }: Globals, answers: Answers, strict: boolean)
   const written = planFrom(answers);
   const text = composePlan(written);
   const { plan, issues } = parseFinishablePlan(text, paths.plan);
+  if (!plan || json) process.stderr.write((answers.machine ?? []).map(diskNotes).join(''));
   if (!plan && strict) throw unusable(written, issues);
   const schema = join(dirname(paths.plan), SCHEMA_FILE);
   createPlan(paths.plan, text, 0o644);
   replaceFile(schema, `${JSON.stringify(planJsonSchema(), null, 2)}\n`, 0o644);
   if (!plan) throw new PlanError(paths.plan, issues);
   renderState(plan, paths, { checkout: BOOK_FOLDER });
-  if (!json) process.stdout.write(plan.machines.map(disksInWords).join(''));
+  if (!json)
+    process.stdout.write(
+      plan.machines.map((machine, index) => disksInWords(machine, answers.machine?.[index])).join(''),
+    );
   if (json)
     process.stdout.write(
       `${JSON.stringify({ plan: paths.plan, schema, env: paths.env, sshConfig: paths.sshConfig })}\n`,

@@ -268,32 +268,32 @@ parts:
     chapters:
       - slug: scale-out
         title: Scale out
-        ends: Three machines are ready and share the work.
+        ends: Three nodes are ready and share the work.
         pages:
           - slug: scale-out-address
             title: A virtual IP for the API
-            ends: The API keeps its address when a machine fails.
+            ends: The API server's virtual IP fails over to another machine.
           - slug: scale-out-copies
             title: Ceph replication
-            ends: Ceph has three copies of your data.
+            ends: Ceph has three replicas of your data.
           - slug: scale-out-files
             title: Failover timeouts
-            ends: You know how long each part waits for a failed machine, and why.
+            ends: You know how long each component waits for a failed machine, and why.
           - slug: scale-out-pods
             title: Pod spreading and eviction
-            ends: Pods that can bear it soon leave a failed machine.
+            ends: Pods that are safe to move leave a failed node quickly.
           - slug: scale-out-volumes
             title: Volume failover and fencing
-            ends: A pod has moved to another machine with its block device.
+            ends: A pod has moved to another node with its block device.
           - slug: scale-out-ledger
             title: Measure downtime
-            ends: A program on each machine records pauses and lost writes.
+            ends: A load generator on each machine records pauses and lost writes.
           - slug: scale-out-drills
             title: High availability drills
             ends: Each machine has failed once, and no data was lost.
           - slug: scale-out-household
             title: Network and power outages
-            ends: The switch has restarted and the house has lost its power, and no data was lost.
+            ends: No data was lost in a switch restart or a full power outage.
           - slug: scale-out-fourth
             title: Add or replace a machine
             ends: A fourth machine runs pods and stores data.

@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { z } from 'zod';
+import { KfsError } from '../base/errors.ts';
 import { readJsonIfIntact } from '../base/json-file.ts';
 import { replaceFile } from '../base/replace-file.ts';
 import { APT_IN_TMP } from '../software/builder/apt.ts';
@@ -37,8 +38,13 @@ export async function kvmWorks(
   return answer;
 }
 
-/** Why /dev/kvm cannot be opened, or undefined. */
-export function kvmClosed(): string | undefined {
+/** Why KVM isn't even tried, or undefined. */
+export function kvmClosed(setting = process.env.KFS_LAB_KVM): string | undefined {
+  if (setting === 'off') return 'KFS_LAB_KVM is off';
+  if (setting && setting !== 'auto')
+    throw new KfsError('usage', `KFS_LAB_KVM is ${setting}, but must be off or auto`, {
+      next: 'to run QEMU without KVM: export KFS_LAB_KVM=off',
+    });
   if (!existsSync('/dev/kvm')) return 'there is no /dev/kvm';
   try {
     accessSync('/dev/kvm', constants.R_OK | constants.W_OK);

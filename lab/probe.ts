@@ -1,12 +1,15 @@
 /** What this host allows, with the reason where it does not, and what to do about it. */
-import { accessSync, constants, existsSync, statfsSync } from 'node:fs';
+import { accessSync, constants, existsSync } from 'node:fs';
+import { totalmem } from 'node:os';
 import { execaSync } from 'execa';
 import { KfsError } from '../base/errors.ts';
 import { findProgram, installLine, missingPackages } from '../base/host-packages.ts';
 import { hostPackages } from '../software/builder/host.ts';
 import { namespacesDenied, unshareProgram } from '../software/builder/namespaces.ts';
 import { kvmClosed } from './kvm.ts';
+import { freeMib, SHARED_MEMORY, unusable } from './machine/memory.ts';
 import { chooseUplink } from './network/uplink.ts';
+import { DEFAULTS } from './spec.ts';
 
 export interface Finding {
   /** Short permanent name, for programs. */
@@ -99,19 +102,22 @@ function way(): Finding {
   };
 }
 
-/** The memory of User-mode Linux is a file there, if there is room for it. */
+/** Machines that can't keep their memory there use the disk, which is slower. */
 function sharedMemory(): Finding {
-  const base = { id: 'memory', what: '/dev/shm', needed: false };
-  if (!existsSync('/dev/shm'))
-    return { ...base, ok: false, why: "there is none, so the machines' memory is on disk" };
-  const { bavail, bsize } = statfsSync('/dev/shm');
-  const gib = (bavail * bsize) / 2 ** 30;
-  const why = `${gib.toFixed(1)} GiB free for the machines' memory`;
+  const base = { id: 'memory', what: SHARED_MEMORY, needed: false };
+  const problem = unusable(SHARED_MEMORY);
+  if (problem) return { ...base, ok: false, why: `it ${problem}, so the machines keep their memory on disk` };
+  const free = freeMib(SHARED_MEMORY);
+  const machines = Math.floor(free / DEFAULTS.memory);
+  const why = `${(free / 1024).toFixed(1)} GiB free, which holds the memory of ${machines} ${machines === 1 ? 'machine' : 'machines'} (others use the disk)`;
+  if (machines > 0) return { ...base, ok: true, why };
+  // Shared memory can't be written back to a disk, so it should stay within half of the computer's memory.
+  const helps = totalmem() / 2 >= DEFAULTS.memory * 2 ** 20;
   return {
     ...base,
-    ok: gib >= 2,
+    ok: false,
     why,
-    ...(gib >= 2 ? {} : { next: 'sudo mount -o remount,size=8G /dev/shm' }),
+    ...(helps ? { next: `sudo mount -o remount,size=50% ${SHARED_MEMORY}` } : {}),
   };
 }
 

@@ -11,7 +11,8 @@ export const BASE_SERVICES: Mistake[] = [
   {
     title: "the machine's clock is behind by two days",
     chapter,
-    make: { machine: 'date --set="-2 days" >/dev/null' },
+    // In the lab, chrony would correct the clock by itself.
+    make: { machine: 'chronyc offline >/dev/null && date --set="-2 days" >/dev/null' },
     try: registry,
     row: 'certificate is not yet valid',
     cure: 'row',

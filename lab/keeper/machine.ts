@@ -4,9 +4,10 @@ import { execa, execaSync, type Subprocess } from 'execa';
 import { KfsError } from '../../base/errors.ts';
 import { findProgram } from '../../base/host-packages.ts';
 import { type Boot, decideBoot } from '../machine/boot.ts';
+import { SharedMemory } from '../machine/memory.ts';
 import { onOneProcessor } from '../machine/processor.ts';
 import { qemuArgv, qemuCarrier, qemuPowerButton } from '../machine/qemu.ts';
-import { type Hardware, memoryFolder, umlArgv, umlCarrier, umlPowerButton } from '../machine/uml.ts';
+import { type Hardware, umlArgv, umlCarrier, umlPowerButton } from '../machine/uml.ts';
 import { modelOf } from '../models.ts';
 import { BRIDGE, tapName } from '../network/router.ts';
 import { type LabPaths, type MachinePaths, machinePaths } from '../paths.ts';
@@ -20,6 +21,9 @@ const OFF_LIMIT_MS = 120_000;
 const PRESS_AGAIN_MS = 10_000;
 /** Starts in this time that make a restart a loop. */
 const LOOP = { starts: 5, withinMs: 60_000 };
+
+/** A keeper has one lab, whose machines all draw on this. */
+const sharedMemory = new SharedMemory();
 
 export class RunningMachine {
   readonly console: Console;
@@ -251,6 +255,7 @@ export class RunningMachine {
   private over(child: Pick<Subprocess, 'pid'>, resolve: () => void): void {
     if (this.child !== child) return;
     this.child = undefined;
+    sharedMemory.release(this.spec.name);
     this.frozen = false;
     this.console.unplug();
     if (this.wanted && this.ended === RESTART) {
@@ -287,6 +292,7 @@ export class RunningMachine {
         name: spec.name,
         mac: spec.mac,
         tap: tapName(this.index),
+        router: launch.plan.network.router,
         memory: launch.settings.memory,
         run: paths.run,
       },
@@ -297,7 +303,7 @@ export class RunningMachine {
     if (this.backend === 'uml') {
       return {
         argv: [...onOneProcessor(launch.kernel!.linux), ...umlArgv(launch.kernel!, hardware, boot)],
-        env: { TMPDIR: memoryFolder(launch.settings.memory, files.root) },
+        env: { TMPDIR: sharedMemory.reserve(spec.name, launch.settings.memory) ?? files.root },
       };
     }
     const pc = {

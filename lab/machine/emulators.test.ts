@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { qemuArgv } from './qemu.ts';
-import { memoryFolder, umlArgv } from './uml.ts';
+import { umlArgv } from './uml.ts';
 
 const kernel = { linux: '/k/linux', release: '7.2.12-kfs', modules: '/k/modules' };
 const machine = {
   ...{ name: 'n1', mac: '52:54:00:77:00:11', tap: 'tap0', memory: 1024, run: '/run/lab' },
+  router: '10.77.0.1',
   disks: ['/d/disk0.img', '/d/disk1.img'],
 };
 const emulator = { argv: ['qemu'], env: {}, ovmf: '/fw', kvm: false };
@@ -109,8 +110,10 @@ test('the installer is started from outside, once: on its restart the emulator e
   assert.match(line.join(' '), /drive=d0,serial=DISK0-n1,bootindex=1/);
 });
 
-test('the memory of a machine is shared memory where all of it has room, else on disk', () => {
-  assert.equal(memoryFolder(1, '/disk'), '/dev/shm');
-  assert.equal(memoryFolder(2 ** 40, '/disk'), '/disk');
-  assert.equal(memoryFolder(1, '/disk', '/nowhere'), '/disk');
+test('both kinds of machine get a drop-in that lets chrony step the clock at any time', () => {
+  const boot = { from: 'disk' as const, args: '' };
+  for (const argv of [umlArgv(kernel, machine, boot), qemuArgv(emulator, pc, boot)]) {
+    const base64 = /systemd\.unit-dropin\.chrony\.service[:=](\S+)/.exec(argv.join(' '))?.[1] ?? '';
+    assert.match(atob(base64), /^ExecStartPost=-.* "makestep 1 -1" .*"maxpoll 10\.77\.0\.1 4"$/m);
+  }
 });

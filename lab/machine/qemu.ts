@@ -5,6 +5,7 @@ import type { Model } from '../models.ts';
 import { inDays } from '../network/time.ts';
 import { type Firmware, serialOf } from '../spec.ts';
 import type { Boot } from './boot.ts';
+import { CLOCK_CREDENTIAL, clockDropIn } from './clock.ts';
 import type { Hardware } from './uml.ts';
 
 export interface Emulator {
@@ -25,10 +26,14 @@ export function ovmfFile({ ovmf }: Emulator, part: 'CODE' | 'VARS', firmware: Fi
  * systemd gives up on a partition after 90 seconds, and an emulated processor may need longer to find it. systemd reads
  * this drop-in from the firmware's tables.
  */
-const PATIENT = [
-  '-smbios',
-  `type=11,value=io.systemd.credential.binary:systemd.unit-dropin.dev-disk-.device=${btoa('[Unit]\nJobRunningTimeoutSec=10min\n')}`,
-];
+const PATIENT = credential(
+  'systemd.unit-dropin.dev-disk-.device',
+  btoa('[Unit]\nJobRunningTimeoutSec=10min\n'),
+);
+
+function credential(name: string, base64: string): string[] {
+  return ['-smbios', `type=11,value=io.systemd.credential.binary:${name}=${base64}`];
+}
 
 /** Only the firmware's own code may then change its variables. */
 const PROTECTED = ['-global', 'driver=cfi.pflash01,property=secure,value=on'];
@@ -82,6 +87,7 @@ export function qemuArgv(
   return [
     ...emulator.argv,
     ...['-name', machine.name, '-machine', secure ? 'q35,smm=on' : 'q35', ...accelerator],
+    ...credential(CLOCK_CREDENTIAL, clockDropIn(machine.router)),
     ...['-smp', '2', '-m', String(machine.memory)],
     ...['-nodefaults', '-display', 'none', '-device', 'virtio-rng-pci'],
     ...(model && !model.hasSerialPort

@@ -8,7 +8,7 @@ import { qemuArgv } from './qemu.ts';
 import { umlArgv } from './uml.ts';
 
 const hardware = {
-  ...{ name: 'n1', mac: '52:54:00:77:00:11', tap: 'tap0', memory: 1024 },
+  ...{ name: 'n1', mac: '52:54:00:77:00:11', tap: 'tap0', router: '10.77.0.1', memory: 1024 },
   ...{ disks: ['/d/disk0.img', '/d/disk1.img'], run: '/run/lab', stick: '/s/stick.img' },
 };
 

@@ -1,11 +1,12 @@
 /** User-mode Linux: the kernel is a program. Its command line, its power button, and its cable. */
-import { rmSync, statfsSync, writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { findProgram } from '../../base/host-packages.ts';
 import { inDays } from '../network/time.ts';
 import type { Quirks } from '../quirks.ts';
 import type { Boot } from './boot.ts';
+import { CLOCK_CREDENTIAL, clockDropIn } from './clock.ts';
 
 export interface UmlKernel {
   /** The program. */
@@ -20,6 +21,8 @@ export interface Hardware {
   name: string;
   mac: string;
   tap: string;
+  /** The router's address, which is also the time server's. */
+  router: string;
   /** MiB. */
   memory: number;
   /** Files behind the disks, the system disk first. */
@@ -52,6 +55,7 @@ export function umlArgv(kernel: UmlKernel, machine: Hardware, boot: Boot): strin
     `hostfs=${kernel.modules}`,
     modules,
     ...QUIET,
+    `systemd.set_credential_binary=${CLOCK_CREDENTIAL}:${clockDropIn(machine.router)}`,
     ...(later ? [`systemd.clock_usec=${inDays(later).getTime() * 1000}`] : []),
     ...boot.args.split(/\s+/).filter(Boolean),
     ...(/\bconsole=/.test(boot.args) ? [] : ['console=ttyS0']),
@@ -85,17 +89,4 @@ export async function umlPowerButton(run: string, name: string): Promise<void> {
   const result = await execa(nc, ['-U', '-u', '-w', '1', socket], { input: request, reject: false });
   // A machine that doesn't listen yet is no error, but an nc that doesn't start is one.
   if (result.exitCode === undefined) throw result;
-}
-
-/**
- * Where the file is that is a machine's memory: in `shared`, off the disk, where there is room for all of it (MiB)
- * now, else in `onDisk`. A machine whose memory does not fit dies in the middle of its work, a slow one does not.
- */
-export function memoryFolder(memory: number, onDisk: string, shared = '/dev/shm'): string {
-  try {
-    const { bavail, bsize } = statfsSync(shared);
-    return bavail * bsize >= memory * 2 ** 20 ? shared : onDisk;
-  } catch {
-    return onDisk; // there is none
-  }
 }

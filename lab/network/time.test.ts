@@ -19,19 +19,28 @@ test('a client gets the time since 1900, and its own stamp back', () => {
   assert.equal(reply.toString('latin1', 24, 32), 'question');
 });
 
-test('a lab that is ahead of its host tells its own time', async () => {
-  const server = serveTime('127.0.0.1', 0, 31);
+/** The seconds by which the server's answer is ahead of this host's clock. */
+async function secondsAhead(later: number): Promise<number> {
+  const server = serveTime('127.0.0.1', 0, later);
   await once(server, 'listening');
   const client = createSocket('udp4');
   try {
     client.send(request(3), server.address().port, '127.0.0.1');
     const [reply] = (await once(client, 'message')) as [Buffer];
-    const told = reply.readUInt32BE(40) - 2_208_988_800;
-    assert.ok(Math.abs(told - Date.now() / 1000 - 31 * 24 * 3600) < 10);
+    return reply.readUInt32BE(40) - 2_208_988_800 - Date.now() / 1000;
   } finally {
     client.close();
     server.close();
   }
+}
+
+test('a lab that is ahead of its host tells its own time', async () => {
+  assert.ok(Math.abs((await secondsAhead(31)) - 31 * 24 * 3600) < 10);
+});
+
+test('after the host has slept, the router tells the new time', async t => {
+  t.mock.timers.enable({ apis: ['Date'], now: Date.now() + 8 * 3_600_000 });
+  assert.ok(Math.abs(await secondsAhead(0)) < 10);
 });
 
 test('what is not a client or too short is not answered', () => {

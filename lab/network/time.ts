@@ -25,8 +25,16 @@ export function serveTime(address: string, port = 123, later = 0): Socket {
   return socket;
 }
 
-/** Seconds since 1970 with a fraction. */
-const now = (): number => (performance.timeOrigin + performance.now()) / 1000;
+let origin = performance.timeOrigin;
+
+/**
+ * Seconds since 1970. `Date.now()` has only whole milliseconds. The finer `performance.now()` stops while the host sleeps,
+ * so its origin is moved whenever the two disagree.
+ */
+function now(): number {
+  if (Math.abs(origin + performance.now() - Date.now()) > 10) origin = Date.now() - performance.now();
+  return (origin + performance.now()) / 1000;
+}
 
 /** The answer to a client's request; undefined for anything else. */
 export function ntpReply(request: Buffer, received: number): Buffer | undefined {

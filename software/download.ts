@@ -7,12 +7,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { getCACertificates } from 'node:tls';
 import type { Dispatcher, Response } from 'undici';
 import { KfsError } from '../base/errors.ts';
+import { type ProxySetting, parseProxy, proxyFor } from './proxy.ts';
 import { sha256 } from './sums.ts';
 
 export interface DownloadOptions {
   signal?: AbortSignal;
-  /** Goes before `http_proxy` and `https_proxy`. */
+  /** apt's proxy, which goes before `http_proxy` and its relatives. */
   proxy?: string;
+  /** The first pause between attempts. Later ones are longer. */
+  pauseMs?: number;
   /** `total` is 0 if the server doesn't say. */
   onBytes?(done: number, total: number): void;
 }
@@ -21,9 +24,12 @@ export interface DownloadOptions {
 export class Unavailable extends KfsError {
   readonly status: number | undefined;
 
-  constructor(url: string, why: string, status?: number) {
+  constructor(url: string, why: string, status?: number, proxy?: ProxySetting) {
+    const way = proxy
+      ? `the address, your connection, and the proxy in ${proxy.source}`
+      : 'the address and your connection';
     super('software-invalid', `${url} couldn't be fetched: ${why}`, {
-      next: 'check the address and your connection, then run the same command again',
+      next: `check ${way}, then run the same command again`,
     });
     this.status = status;
   }
@@ -38,7 +44,8 @@ export class WrongDigest extends KfsError {
 }
 
 const SILENCE_MS = 30_000;
-const TRIES = 3;
+/** Attempts in a row that bring nothing. A download that has begun waits out an outage of about 40 seconds. */
+const TRIES = { atFirst: 3, onceBegun: 8 };
 
 /** `file` exists only with the right digest. The caller must keep other processes from fetching the same file. */
 export async function download(
@@ -52,7 +59,12 @@ export async function download(
   await rm(file, { force: true });
   const part = `${file}.part`;
   const resumed = sizeOf(part) > 0;
-  await retrying(url, options, () => fetchRest(url, part, options));
+  await retrying(
+    url,
+    options,
+    () => fetchRest(url, part, options),
+    () => sizeOf(part),
+  );
   const found = await sha256(part);
   if (found === digest) return rename(part, file);
   await rm(part);
@@ -82,9 +94,15 @@ async function fetchRest(url: string, part: string, options: DownloadOptions): P
   await pipeline(counted, createWriteStream(part, { flags: status === 206 ? 'a' : 'w', flush: true }));
 }
 
-const agents = new Map<string | undefined, Dispatcher>();
+const agents = new Map<string, Dispatcher>();
 
-async function request(url: string, offset: number, { signal, proxy }: DownloadOptions): Promise<Response> {
+const proxyOf = (url: string, { proxy }: DownloadOptions): ProxySetting | undefined =>
+  proxy ? parseProxy(proxy, "apt's configuration") : proxyFor(/^https:/i.test(url) ? 'https' : 'http');
+
+async function request(url: string, offset: number, options: DownloadOptions): Promise<Response> {
+  const through = proxyOf(url, options);
+  // An empty text keeps undici from reading the variables itself.
+  const proxy = through?.url ?? '';
   const { EnvHttpProxyAgent, fetch } = await import('undici');
   if (!agents.has(proxy)) {
     const tls = { ca: [...getCACertificates('default'), ...getCACertificates('system')] };
@@ -101,33 +119,50 @@ async function request(url: string, offset: number, { signal, proxy }: DownloadO
     agents.set(proxy, agent);
   }
   const headers: Record<string, string> = offset > 0 ? { range: `bytes=${offset}-` } : {};
-  const response = await fetch(url, { dispatcher: agents.get(proxy), headers, signal });
+  const response = await fetch(url, { dispatcher: agents.get(proxy), headers, signal: options.signal });
   if (response.ok || (offset > 0 && response.status === 416)) return response;
   await response.body?.cancel();
-  throw new Unavailable(url, `the server answered ${response.status}`, response.status);
+  throw new Unavailable(url, `the server answered ${response.status}`, response.status, through);
 }
 
-async function retrying<T>(url: string, { signal }: DownloadOptions, attempt: () => Promise<T>): Promise<T> {
-  for (let tried = 1; ; tried++) {
+/** `progress` tells how many bytes have arrived so far. */
+async function retrying<T>(
+  url: string,
+  options: DownloadOptions,
+  attempt: () => Promise<T>,
+  progress = () => 0,
+): Promise<T> {
+  const { signal, pauseMs = 300 } = options;
+  let [furthest, tries] = [progress(), TRIES.atFirst];
+  for (let failed = 1; ; failed++) {
     try {
       return await attempt();
     } catch (error) {
       if (signal?.aborted) throw new KfsError('interrupted', 'the download was stopped');
-      const failure = explained(url, error as NodeJS.ErrnoException);
-      const mayPass = failure instanceof Unavailable && (failure.status ?? 500) >= 500;
-      if (!mayPass || tried === TRIES) throw failure;
-      await sleep(300 * tried ** 2);
+      if (progress() > furthest) [furthest, tries, failed] = [progress(), TRIES.onceBegun, 1];
+      const failure = explained(url, error as NodeJS.ErrnoException, options);
+      if (!mayPass(failure) || failed === tries) throw failure;
+      // After an interruption, the next attempt fails at once.
+      await sleep(pauseMs * failed ** 2, undefined, { signal }).catch(() => {});
     }
   }
 }
 
-function explained(url: string, error: NodeJS.ErrnoException): Error {
+const mayPass = (failure: Error): boolean =>
+  failure instanceof Unavailable && ((failure.status ?? 500) >= 500 || [408, 429].includes(failure.status!));
+
+function explained(url: string, error: NodeJS.ErrnoException, options: DownloadOptions): Error {
   if (error.code === 'ENOSPC')
     return new KfsError('disk-full', `fetching ${url} failed: the disk is full`, {
       next: 'free some space, then run the same command again',
     });
-  // `fetch` wraps every fault of the network in a TypeError.
+  // `fetch` wraps every network error in a TypeError.
   if (!(error instanceof TypeError)) return error;
   const cause = error.cause as NodeJS.ErrnoException | undefined;
-  return new Unavailable(url, cause?.message || cause?.code || error.message);
+  return new Unavailable(
+    url,
+    cause?.message || cause?.code || error.message,
+    undefined,
+    proxyOf(url, options),
+  );
 }

@@ -57,7 +57,7 @@ launch() {
 
 # KillMode=process: what a step leaves behind is treated as without systemd (see supervise.sh).
 launch_unit() {
-  local unit=(--quiet --collect --no-ask-password --unit="$1" --service-type=exec -p KillMode=process
+  local name unit=(--quiet --collect --no-ask-password --unit="$1" --service-type=exec -p KillMode=process
     -p OOMPolicy=continue -p StandardOutput=null -p StandardError=null)
   if [[ $units == system ]]; then
     if ((UID == 0)); then
@@ -67,5 +67,8 @@ launch_unit() {
     fi
   fi
   [[ -e /var/lib/systemd/linger/$(id -un) ]] || return
-  XDG_RUNTIME_DIR=${XDG_RUNTIME_DIR:-/run/user/$UID} systemd-run --user --setenv=PATH="$PATH" "${unit[@]}" "${run[@]}"
+  # A step gets the user's variables, such as a proxy, as it does without systemd. Only their names are arguments.
+  # systemd before 250 refuses that form, and the step then gets a session of its own.
+  for name in $(compgen -e); do unit+=(--setenv="$name"); done
+  XDG_RUNTIME_DIR=${XDG_RUNTIME_DIR:-/run/user/$UID} systemd-run --user "${unit[@]}" "${run[@]}"
 }

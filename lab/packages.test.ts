@@ -6,6 +6,8 @@ import { test } from 'node:test';
 import { borrowedFolder } from '../base/borrowed.ts';
 import { findProgram, missingPackages } from '../base/host-packages.ts';
 import { cacheFolder } from '../software/builder/cache.ts';
+import { insideEnv } from '../software/builder/inside.ts';
+import { unshareProgram } from '../software/builder/namespaces.ts';
 import { ensureSeed } from '../software/builder/seed.ts';
 import { borrowTools, STEP_TOOLS, wrapper } from '../software/builder/tools.ts';
 import { testFolder } from '../software/testing/folder.ts';
@@ -40,6 +42,18 @@ test("an install that isn't GNU's is replaced, until the host has GNU's", async 
   rmSync(join(folder, 'install'));
   assert.deepEqual(await borrowTools(['install', 'cp']), []);
   assert.ok(!existsSync(join(borrowedFolder(), 'install')));
+});
+
+test("an unshare without --map-auto, as on Ubuntu 22.04, is replaced by Debian's", async t => {
+  const folder = testFolder(t);
+  mkdirSync(cacheFolder(), { recursive: true });
+  symlinkSync(dirname(seed), cacheFolder('seed'));
+  writeFileSync(join(folder, 'unshare'), '#!/bin/sh\necho " -r, --map-root-user"', { mode: 0o755 });
+  process.env.PATH = `${folder}:${process.env.PATH}`;
+  assert.deepEqual(await borrowTools(['unshare']), ['unshare']);
+  const env = insideEnv({});
+  assert.match(spawnSync(unshareProgram(), ['--help'], { env, encoding: 'utf8' }).stdout, /--map-auto/);
+  assert.ok(unshareProgram().startsWith(borrowedFolder()));
 });
 
 test("a borrowed tool is found, but isn't taken for its package", t => {

@@ -17,6 +17,7 @@ import { namespacesDenied } from './namespaces.ts';
 import { ALL_PACKAGES, BACKPORTS, FROM_BACKPORTS, RELEASE } from './packages.ts';
 import { type Finished, run } from './process.ts';
 import { ensureSeed } from './seed.ts';
+import { borrowTools } from './tools.ts';
 
 export type { RunOptions } from './inside.ts';
 
@@ -54,6 +55,7 @@ export async function ensureBuilder(report: Report = () => {}, signal?: AbortSig
     asRoot() ? 'root' : 'user, nothing setuid',
   );
   const folder = cacheFolder('builder', id);
+  if (!asRoot()) await borrowTools(['unshare'], report, signal);
   await cached({
     path: folder,
     what: 'the builder',

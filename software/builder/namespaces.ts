@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
+import { borrowedFolder } from '../../base/borrowed.ts';
 import { findProgram, installLine } from '../../base/host-packages.ts';
 import { shellQuote } from '../../base/shell-word.ts';
 
@@ -11,8 +12,11 @@ export interface Denied {
   next: string;
 }
 
-/** The copy that apparmor.sh has allowed to make namespaces, if there is one. */
-export const unshareProgram = (): string => findProgram('/usr/local/libexec/kfs/unshare') ?? 'unshare';
+/** The copy that apparmor.sh has allowed to make namespaces, or Debian's if the host's is too old, or the host's. */
+export const unshareProgram = (): string =>
+  findProgram('/usr/local/libexec/kfs/unshare') ??
+  findProgram(join(borrowedFolder(), 'unshare')) ??
+  'unshare';
 
 /** `flags` are those of unshare(1). undefined when they may be made. */
 export function namespacesDenied(flags: string[]): Denied | undefined {

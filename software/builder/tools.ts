@@ -56,8 +56,14 @@ export async function lackingTools(names: string[]): Promise<string[]> {
       return /^\S+ \(GNU /.test(told ?? '') ? [] : group;
     }),
   );
+  const unshare = names.includes('unshare') && own('unshare');
+  if (unshare && !(await mapsUsers(unshare))) foreign.push(['unshare']);
   return names.filter(name => !own(name) || foreign.flat().includes(name));
 }
+
+/** `--map-auto` came with util-linux 2.38. Ubuntu 22.04 and RHEL 9 have 2.37. */
+const mapsUsers = async (unshare: string): Promise<boolean> =>
+  (await execa(unshare, ['--help'], { reject: false })).stdout.includes('--map-auto');
 
 /** The seed's own loader starts the program with the seed's libraries. Programs that it starts aren't affected. */
 export function wrapper(seed: string, name: string): string {

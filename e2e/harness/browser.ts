@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { z } from 'zod';
-import { ensurePackages, installLine } from '../../base/host-packages.ts';
+import { ensurePackages } from '../../base/host-packages.ts';
 import { readJson } from '../../base/json-file.ts';
 import { runOffline } from './offline.ts';
 import { CHROMIUM, HEADLESS_SHELL, NAMESPACES, SSH } from './packages.ts';
@@ -46,9 +46,7 @@ async function offerHeadlessShell(): Promise<void> {
   if (!existsSync('/usr/lib/chromium/chromium')) return;
   const say = (text: string) => process.stdout.write(`${text}\n`);
   await ensurePackages([HEADLESS_SHELL], say).catch(() =>
-    say(
-      `These tests use the slower, full Chromium. For the faster one, run ${installLine([HEADLESS_SHELL])}`,
-    ),
+    say(`These tests use the full Chromium. They're faster with the package ${HEADLESS_SHELL.package}.`),
   );
 }
 

@@ -16,12 +16,6 @@ const hangs: Suite['run'] = ({ signal }) =>
   runCommand('sleep', ['600'], signal).then(() => ({ ...NOTHING, passed: 1 }));
 
 const cases: [string, Partial<Suite>, number, RegExp][] = [
-  [
-    'lacks a package',
-    { needs: [{ package: 'absent', probe: '/absent', why: '' }] },
-    HOUR,
-    /apt-get install .* absent/,
-  ],
   ['has no time left', {}, 0, /didn't run: .*--within/],
   ["doesn't end", { run: hangs }, 10, /didn't end within/],
   ['throws', { run: () => Promise.reject(new Error('no disk')) }, HOUR, /no disk/],

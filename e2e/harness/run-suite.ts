@@ -1,7 +1,6 @@
 /** Runs one suite. If it can't run, throws, or doesn't end, it has failed, and the result says why. */
 import { styleText } from 'node:util';
 import { formatError } from '../../base/errors.ts';
-import { installLine, missingPackages } from '../../base/host-packages.ts';
 import { failure, type Outcome, type Suite, type SuiteContext, withFailures } from './suite.ts';
 
 export interface SuiteResult extends Outcome {
@@ -22,8 +21,6 @@ export async function runSuite(suite: Suite, context: SuiteContext, deadline: nu
 
 export async function outcomeOf(suite: Suite, context: SuiteContext, withinMs: number): Promise<Outcome> {
   if (withinMs <= 0) return failure("didn't run: the time given with --within was over");
-  const missing = missingPackages(suite.needs ?? []);
-  if (missing.length > 0) return failure(`didn't run: this host lacks packages. Run ${installLine(missing)}`);
   const limit = AbortSignal.timeout(withinMs);
   const signal = AbortSignal.any([context.signal, limit]);
   const outcome = await suite.run({ ...context, signal }).catch(error => failure(formatError(error)));

@@ -2,8 +2,9 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { formatError } from '../../base/errors.ts';
-import { ensurePackages } from '../../base/host-packages.ts';
+import { ensurePackages, missingPackages } from '../../base/host-packages.ts';
 import { CHECKOUT } from '../../runner/state.ts';
+import { borrowTools } from '../../software/builder/tools.ts';
 import { beginBeside } from './beside.ts';
 import { WORKSTATION } from './packages.ts';
 import { hasUncommitted, isLong, noteResult, underTest } from './release.ts';
@@ -32,8 +33,8 @@ export async function runSuites(
   signal: AbortSignal,
 ): Promise<SuiteResult[]> {
   const deadline = Date.now() + (options.within ?? Infinity) * 60_000;
-  const packages = new Set([...WORKSTATION, ...suites.flatMap(({ needs = [] }) => needs)]);
-  await ensurePackages([...packages], say).catch(error => say(formatError(error)));
+  // A suite that runs beside others was started by a process that has done this.
+  if (!process.send) await installNeeds(suites);
   const results: SuiteResult[] = [];
   // Scopes don't overlap, because the time limits of one weren't chosen for the load of another.
   for (const scope of Map.groupBy(suites, suite => suite.scope).values()) {
@@ -47,6 +48,16 @@ export async function runSuites(
     for (const finish of beside) results.push(await finish());
   }
   return results;
+}
+
+/** If packages are missing and can't be installed, the reader gets one line for all of them, before any suite runs. */
+async function installNeeds(suites: Suite[]): Promise<void> {
+  const needs = suites.flatMap(({ needs = [] }) => needs);
+  await ensurePackages([...new Set([...WORKSTATION, ...needs])], say).catch(error => {
+    if (missingPackages(needs).length > 0) throw error;
+    say(formatError(error));
+  });
+  if (process.getuid?.() !== 0) await borrowTools(['unshare']).catch(error => say(formatError(error)));
 }
 
 async function runHere(

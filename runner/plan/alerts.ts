@@ -1,6 +1,6 @@
 /** Where messages go: the plan's field `alerts`. */
 import { z } from 'zod';
-import { hour, say } from './fields.ts';
+import { hour, oddCharacter, say } from './fields.ts';
 
 /** Steps write both values into a file for the shell, so no other characters are safe. */
 const SERVER = /^(https?:\/\/[\w.-]+(:\d+)?(\/[\w.-]+)+|smtps?:\/\/[\w.-]+(:\d+)?\/?)$/;
@@ -14,10 +14,12 @@ export const alerts = z
       .string()
       .refine(text => SERVER.test(text), {
         // The value isn't quoted, because it may contain a login.
-        error: say(
-          'that is neither a topic of ntfy nor a mail server',
-          'write `https://HOST/TOPIC` or `smtps://HOST:465`, without a login; the chapter Alerts has a file for that',
-        ),
+        error: ({ input }) =>
+          say(
+            'that is neither a topic of ntfy nor a mail server',
+            (/[@?]/.test(String(input)) ? undefined : oddCharacter(String(input))) ??
+              'write `https://HOST/TOPIC` or `smtps://HOST:465`, without a login; the chapter Alerts has a file for that',
+          ),
       })
       .describe(
         'A topic of ntfy (`https://HOST/TOPIC`), or a mail server (`smtps://HOST:465` or `smtp://HOST:587`).',
@@ -28,7 +30,8 @@ export const alerts = z
         error: ({ input }) =>
           say(
             `\`${String(input)}\` isn't an e-mail address`,
-            'write one address without a name, such as `me@example.org`',
+            (/[<,;]/.test(String(input)) ? undefined : oddCharacter(String(input))) ??
+              'write one address without a name, such as `me@example.org`',
           ),
       })
       .optional()

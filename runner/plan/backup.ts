@@ -1,6 +1,6 @@
 /** Where backups go: the plan's field `backup`, and its rule. */
 import { z } from 'zod';
-import { hour, say } from './fields.ts';
+import { hour, oddCharacter, say } from './fields.ts';
 import type { Rule } from './rule.ts';
 
 /** Steps write the target into a file for the shell, so no other characters are safe. */
@@ -10,13 +10,6 @@ const FORMS = [
   /^sftp:\/\/\w[\w.-]*@\w[\w.-]*(:\d+)?\/[\w./-]+$/,
   /^disk:[a-z0-9-]+:\/dev\/disk\/by-[\w/+.:=@-]+$/,
 ];
-
-/** For a target that has the right form, but not the right characters. */
-function adviceOn(text: string): string | undefined {
-  if (/\[.*:.*\]/.test(text)) return "name the host, or its IPv4 address. An IPv6 address can't be used";
-  const odd = text.match(/[^\w./:@+=\s-]/u)?.[0];
-  return odd && `the character \`${odd}\` can't be used. Choose a name of ASCII letters, digits, and \`_.-\``;
-}
 
 const target = z
   .string()
@@ -31,8 +24,8 @@ const target = z
     error: ({ input }) =>
       say(
         `\`${String(input)}\` isn't a target for backups`,
-        adviceOn(String(input)) ??
-          'write `rest:https://HOST:PORT/NAME`, `sftp:USER@HOST:/DIRECTORY`, or `disk:MACHINE:/dev/disk/by-label/NAME`, without spaces or quotes',
+        oddCharacter(String(input)) ??
+          'write `rest:https://HOST:PORT/NAME`, `sftp:USER@HOST:/DIRECTORY`, `sftp://USER@HOST:PORT//DIRECTORY`, or `disk:MACHINE:/dev/disk/by-label/NAME`, without spaces or quotes',
       ),
   });
 
@@ -41,7 +34,7 @@ export const BACKUP_HOUR = 3;
 export const backup = z
   .strictObject({
     target: target.describe(
-      "Where backups go: restic's REST server (`rest:https://HOST:PORT/NAME`), a directory over SFTP (`sftp:USER@HOST:/DIRECTORY`), or a file system on a disk (`disk:MACHINE:/dev/disk/by-label/NAME`).",
+      "Where backups go: restic's REST server (`rest:https://HOST:PORT/NAME`), a directory over SFTP (`sftp:USER@HOST:/DIRECTORY`, or with a port `sftp://USER@HOST:PORT//DIRECTORY`), or a file system on a disk (`disk:MACHINE:/dev/disk/by-label/NAME`).",
     ),
     hour: hour.default(BACKUP_HOUR).describe('The hour at which the nightly backup is due, in UTC.'),
   })

@@ -7,6 +7,13 @@ import { SYSTEM_DISK } from './plan.ts';
 /** A message of two halves, what and what to do; `shape.ts` takes it apart again. */
 export const say = (what: string, next: string): string => `${what} → ${next}`;
 
+/** The next action for a URL or address that may have the right form, but has a character that steps can't use. */
+export function oddCharacter(text: string): string | undefined {
+  if (/\[.*:.*\]/.test(text)) return "name the host, or its IPv4 address. An IPv6 address can't be used";
+  const odd = text.match(/[^\w./:@+=\s-]/u)?.[0];
+  return odd && `the character \`${odd}\` can't be used. Choose a name of ASCII letters, digits, and \`_.-\``;
+}
+
 const LABEL = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
 export const isLabel = (text: string): boolean => LABEL.test(text);

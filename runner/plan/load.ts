@@ -69,7 +69,8 @@ function readStart(file: string, limit: number): Buffer {
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code;
     if (code === 'ENOENT' || code === 'ENOTDIR') {
-      const next = 'create a plan with `kfs plan init`, or name another file with `--plan FILE`';
+      const next =
+        'create a plan with `kfs plan init`, or name another file with `--plan FILE`. For the lab, `kfs lab up` writes one';
       throw new KfsError('plan-missing', `there is no plan at ${file}`, { next, cause: error });
     }
     const next = 'check the path and its permissions';

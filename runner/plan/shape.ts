@@ -3,17 +3,25 @@ import type { z } from 'zod';
 import { namesNear } from '../../base/near.ts';
 import type { PlanIssue, PlanPath } from './issue.ts';
 import { formatPath } from './issue.ts';
+import { correctionOf } from './near-miss.ts';
 import { fieldSchema } from './schema.ts';
 import { placeOf, type Source } from './source.ts';
 
 type Finding = z.core.$ZodIssue;
 
+/** Each correction parses the plan again, so only the first findings get one. */
+const CORRECTED = 20;
+
 export function shapeIssues(findings: Finding[], source: Source): PlanIssue[] {
-  return findings.flatMap(finding => {
+  return findings.flatMap((finding, index) => {
     const path = finding.path as PlanPath;
     if (finding.code === 'unrecognized_keys') return finding.keys.map(key => unknownKey(source, path, key));
     if (finding.code === 'invalid_type') return [wrongType(source, path, finding)];
-    return [{ path, place: placeOf(source, path), ...unsay(finding.message) }];
+    const { what, next } = unsay(finding.message);
+    const value = valueAt(source.data, path);
+    const correction =
+      typeof value === 'string' && index < CORRECTED && correctionOf(source.data, path, value);
+    return [{ path, place: placeOf(source, path), what, next: correction || next }];
   });
 }
 

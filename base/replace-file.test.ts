@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { linkSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -22,4 +23,13 @@ test('a file is replaced behind its link, keeps its mode, and is never written i
     [0o700, 0o600],
   );
   assert.deepEqual(readdirSync(at('keys')), ['key']);
+});
+
+test('a pipe or a device is never replaced by a file', t => {
+  const folder = mkdtempSync(join(tmpdir(), 'kfs-replace-'));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const pipe = join(folder, 'pipe');
+  execFileSync('mkfifo', [pipe]);
+  assert.throws(() => replaceFile(pipe, 'text'), { code: 'usage' });
+  assert.ok(statSync(pipe).isFIFO());
 });

@@ -1,13 +1,18 @@
 /** Replaces a file atomically: after a crash or a power failure, it has the former contents or the new ones. */
-import { closeSync, fsyncSync, mkdirSync, openSync, realpathSync } from 'node:fs';
+import { closeSync, fsyncSync, mkdirSync, openSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import writeFileAtomic from 'write-file-atomic';
+import { KfsError } from './errors.ts';
 
 /**
  * A symbolic link stays, and its target is replaced. Other hard links keep the former contents. Without `mode`, an
  * existing file keeps its own. Missing directories are created, and are private if the file is.
  */
 export function replaceFile(file: string, contents: string | Buffer, mode?: number): void {
+  const found = statSync(file, { throwIfNoEntry: false });
+  // As root, the rename would replace /dev/null itself.
+  if (found && !found.isFile() && !found.isDirectory())
+    throw new KfsError('usage', `${file} is a device or a pipe`, { next: 'name a regular file' });
   const isPrivate = mode !== undefined && (mode & 0o077) === 0;
   mkdirSync(dirname(file), { recursive: true, mode: isPrivate ? 0o700 : 0o777 });
   writeFileAtomic.sync(file, contents, mode === undefined ? {} : { mode });

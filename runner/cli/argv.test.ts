@@ -50,3 +50,28 @@ test('a home that only a shell knows is refused, and so is a folder ~ that an ea
     next: `move it there: mv './~/two' '${homedir()}/two'`,
   });
 });
+
+test("no command takes - for a file, but another program's words may have it", () => {
+  for (const line of [
+    'restore file web/files dump.sql --to -',
+    'restore file web/files dump.sql --to=-',
+    'kubeconfig -',
+    'pki backup -',
+    'pki restore file --passphrase-file -',
+    'record write -',
+    'run --junit -',
+    'export --out -',
+    'build --pdf -',
+    'lab screen n1 -',
+    '--plan - plan check',
+    '--state - status',
+  ])
+    assert.throws(() => prepare(words(line)), { code: 'usage', message: /standard input or output/ }, line);
+  for (const line of [
+    'kubeconfig ./-',
+    'lab ssh n1 -- tar -cf - .',
+    'lab exec -- curl -o -',
+    'complete -- run -',
+  ])
+    assert.deepEqual(prepare(words(line)), words(line));
+});

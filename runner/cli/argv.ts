@@ -14,8 +14,17 @@ export const ownWords = (argv: string[]): string[] => argv.slice(0, endOfOurs(ar
 
 export function prepare(argv: string[]): string[] {
   const own = ownWords(argv).map((word, at) => withHome(word, argv[at - 1]));
+  refuseDash(own);
   const rest = argv.slice(own.length);
   return rest.length === 0 || rest[0] === '--' ? [...own, ...rest] : [...own, '--', ...rest];
+}
+
+/** No command reads `-` as standard input or output, so each would create or look for a file with that name. */
+function refuseDash(words: string[]): void {
+  if (!words.some(word => /^(--[a-z-]+=)?-$/.test(word))) return;
+  throw new KfsError('usage', "kfs doesn't take - for standard input or output", {
+    next: 'name a file. To read a passphrase from a pipe, name /dev/stdin',
+  });
 }
 
 /** As with ssh itself: the first word of the command ends what is for us, options and all. */

@@ -24,30 +24,67 @@ export async function planFileRestore(
   to: string,
 ): Promise<FileRestore> {
   const path = saved.path + posix.resolve('/', inside).replace(/^\/$/, '');
-  const lines = (await repository.ask('ls', '--json', backup.id, path)).split('\n').filter(Boolean);
-  const nodes: { path?: string; type?: string }[] = lines.map(line => JSON.parse(line));
-  const type = nodes.find(node => node.path === path)?.type;
-  if (type !== undefined && type !== 'file' && type !== 'dir')
-    throw new KfsError(
-      'usage',
-      `${inside} is in the backup as a ${type === 'symlink' ? 'symbolic link' : 'special file'}`,
-      {
-        next: `restore its directory, ${posix.dirname(inside)}, whose archive shows where each link leads`,
-      },
-    );
-  if (type === undefined)
-    throw new KfsError(
-      'usage',
-      `${saved.claim} has no file or directory ${inside} in the backup ${backup.id}`,
-      {
-        next: "give the path from the top of the volume, without the pod's mountPath, or name an older backup with --from",
-      },
-    );
+  const type = (await typesOf(repository, backup, [path])).get(path);
+  if (type !== 'file' && type !== 'dir') throw await whyNot(repository, backup, saved, path);
   const isDirectory = type === 'dir';
   const name = basename(path === saved.path ? saved.claim : path) + (isDirectory ? '.tar' : '');
   const file = isFolder(to) || to.endsWith('/') ? resolve(to, name) : resolve(to);
   assertFree(file);
   return { backup, path, isDirectory, to: file };
+}
+
+/** restic's types of these paths and of their entries. */
+async function typesOf(
+  repository: Repository,
+  backup: Backup,
+  paths: string[],
+): Promise<Map<string, string>> {
+  const lines = (await repository.ask('ls', '--json', backup.id, ...paths)).split('\n').filter(Boolean);
+  return new Map(lines.map(line => JSON.parse(line)).map(({ path, type }) => [path, type]));
+}
+
+/** restic follows no link, so a path that works in the pod may end early in the backup. Looks at each part of it. */
+async function whyNot(
+  repository: Repository,
+  backup: Backup,
+  saved: SavedClaim,
+  path: string,
+): Promise<KfsError> {
+  const inside = (full: string) => posix.relative(saved.path, full) || '.';
+  const names = inside(path).split('/');
+  const parts = names.map((_, index) => posix.join(saved.path, ...names.slice(0, index + 1)));
+  const types = await typesOf(repository, backup, parts);
+  const part = parts.find(one => types.get(one) !== 'dir') ?? path;
+  const type = types.get(part);
+  if (type === undefined)
+    return new KfsError(
+      'usage',
+      `${saved.claim} has no file or directory ${inside(path)} in the backup ${backup.id}`,
+      {
+        next: "give the path from the top of the volume, without the pod's mountPath, or name an older backup with --from",
+      },
+    );
+  if (type === 'file')
+    return new KfsError('usage', `${inside(part)} is in the backup as a file, so nothing is below it`, {
+      next: `restore ${inside(part)}`,
+    });
+  if (type !== 'symlink')
+    return new KfsError('usage', `${inside(part)} is in the backup as a special file`, {
+      next: `restore its directory, ${inside(posix.dirname(part))}`,
+    });
+  const listing = await repository.ask('ls', '--long', backup.id, part);
+  const target = listing.split(`${part} -> `)[1]?.split('\n')[0] ?? '';
+  const real = inside(posix.join(posix.dirname(part), target, posix.relative(part, path)));
+  const isInside = /^[^/]/.test(target) && !/^\.\.(\/|$)/.test(real);
+  return new KfsError(
+    'usage',
+    `${inside(part)} is in the backup as a symbolic link${target && ` to ${target}`}`,
+    {
+      next: isInside
+        ? `restore ${real} instead`
+        : "give the path of the link's target from the top of its volume, without the pod's mountPath",
+    },
+  );
 }
 
 /** The file gets its name only when it's complete. */

@@ -83,3 +83,12 @@ test('no two rows share an anchor, and no link stays within its page', () => {
     [],
   );
 });
+
+test("words that any program prints find only the rows of the failed step's chapter", () => {
+  const pagesFor = (step: string, output: string) =>
+    troublesOfRun(manifest, step, [output]).map(({ page }) => page);
+  for (const output of ['error: timed out', 'curl: (28) Connection timed out', 'Error: unknown flag: --wiat'])
+    for (const page of pagesFor('apps-door', output))
+      assert.doesNotMatch(page, /ceph|dhcp|etcd|control-plane/, output);
+  assert.ok(pagesFor('ceph-conf', 'timed out').includes('one-machine/ceph'));
+});

@@ -6,6 +6,9 @@ const MOST_ROWS = 3;
 const MOST_CHARACTERS = 8000;
 /** A row quotes these to say where its message appears. */
 const COMMAND = /^(sudo|kubectl|kfs|ceph|rbd|ctr|crane|systemctl|kill) /;
+/** Any program prints these, so they say nothing about a step of another chapter. */
+const STOCK =
+  /^((connection |operation )?timed out|(connection )?refused|permission denied|operation not permitted|not found|no such file or directory|no route to host|(bind: )?address already in use|(401 )?unauthorized|forbidden|unknown flag|overlaps)$/i;
 const MACHINE = String.raw`[\w.-]+`;
 const NUMBER = String.raw`\d[\d.]*`;
 
@@ -16,7 +19,7 @@ export function matchTroubles(troubles: Trouble[], output: string, pages: string
   const text = normal(output.slice(-MOST_CHARACTERS));
   const isNear = ({ page }: Trouble) => Number(pages.includes(page));
   return troubles
-    .map(trouble => ({ trouble, score: scoreOf(trouble.seen, text) }))
+    .map(trouble => ({ trouble, score: scoreOf(trouble.seen, text, pages.length > 0 && !isNear(trouble)) }))
     .filter(({ score }) => score > 0)
     .sort((one, other) => other.score - one.score || isNear(other.trouble) - isNear(one.trouble))
     .slice(0, MOST_ROWS)
@@ -24,9 +27,11 @@ export function matchTroubles(troubles: Trouble[], output: string, pages: string
 }
 
 /** How many letters of the row's quotations the text has. 0 unless one of those is a message. */
-function scoreOf(seen: Span[], text: string): number {
+function scoreOf(seen: Span[], text: string, isElsewhere: boolean): number {
   const found = seen.filter(span => (span.code || span.emphasis) && patternOf(span.text).test(text));
-  const hasMessage = found.some(span => isMessage(span.text, span === seen[0]));
+  const hasMessage = found.some(
+    span => isMessage(span.text, span === seen[0]) && !(isElsewhere && STOCK.test(span.text)),
+  );
   return hasMessage ? found.reduce((sum, span) => sum + lettersIn(span.text), 0) : 0;
 }
 

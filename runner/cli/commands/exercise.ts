@@ -5,7 +5,7 @@ import { compileBook } from '../../book/compile.ts';
 import type { Exercise } from '../../book/manifest.ts';
 import { openOrAttach } from '../../cluster/open.ts';
 import type { RunMode } from '../../events.ts';
-import { loadPlan } from '../../plan/load.ts';
+import { loadPlanIfAny } from '../../plan/load.ts';
 import { exerciseWords } from '../../progress.ts';
 import { readCells } from '../../run/cells/read-cells.ts';
 import { type Globals, globals } from '../context.ts';
@@ -67,7 +67,7 @@ async function named({ book }: Globals, name: string): Promise<Exercise> {
 async function list(context: Globals): Promise<void> {
   const { paths } = context;
   const manifest = await compileBook(context.book);
-  const cells = readCells({ manifest, plan: loadPlan(paths.plan), paths });
+  const cells = readCells({ manifest, plan: loadPlanIfAny(paths.plan), paths });
   const exercises = (manifest.exercises ?? []).map(({ name, title, fault }) => ({
     name,
     title,
@@ -77,7 +77,9 @@ async function list(context: Globals): Promise<void> {
   printResult(
     context,
     { exercises },
-    `${rows}\n${exerciseWords(cells)}\nTo begin one: kfs exercise break NAME`,
+    [rows, exerciseWords(cells), 'To begin one in the lab: kfs exercise break NAME']
+      .filter(Boolean)
+      .join('\n'),
   );
 }
 
@@ -88,7 +90,10 @@ async function run(
   mode: RunMode,
   closing: (output: string) => string,
 ): Promise<void> {
-  loadPlan(context.paths.plan);
+  if (!loadPlanIfAny(context.paths.plan))
+    throw new KfsError('plan-missing', 'exercises run in the lab, and there is no lab yet', {
+      next: "start it with `kfs lab up`, then run the exercise's chapter with `kfs run`",
+    });
   const runner = await openOrAttach(context);
   let output = '';
   runner.subscribe(event => {

@@ -81,3 +81,11 @@ test('a checkout that cannot be written runs from a copy too, and steps find it 
   assert.equal(dirname(copy), unpacked);
   assert.equal(readFileSync(join(copy, '.kfs-unpacked'), 'utf8'), root);
 });
+
+test('kfs finds its checkout by a relative path, although the shell exports CDPATH', () => {
+  const root = join(folder, "Anna's book");
+  project(root, join(root, 'node_modules'));
+  const env = { PATH: process.env.PATH, CDPATH: '.' };
+  const main = execFileSync('sh', ["Anna's book/kfs"], { cwd: folder, env, encoding: 'utf8' });
+  assert.equal(main, `${root}/runner/cli/main.ts\n`);
+});

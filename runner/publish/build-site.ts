@@ -105,6 +105,16 @@ async function runAstro(
   signal?.throwIfAborted();
   if (!failed) return;
   throw new KfsError('book-invalid', `the site does not build\n${tail.trim() || shortMessage}`, {
-    next: 'Mend the place named above.',
+    next: oddPath([CHECKOUT, resolve(book)]) ?? 'fix the problem shown above',
   });
+}
+
+/** Astro and Vite put paths into JavaScript, URLs, and glob patterns without escaping them. */
+export function oddPath(folders: string[]): string | undefined {
+  for (const folder of folders) {
+    const odd = folder.match(/['"`\\#?%$*!()[\]{}\n]/)?.[0];
+    if (odd)
+      return `the character ${odd} in ${folder} can break the build: move the directory to a path without it. Otherwise, fix the problem shown above`;
+  }
+  return undefined;
 }

@@ -80,7 +80,7 @@ parts:
     chapters:
       - slug: rules
         title: Rules of engagement
-        ends: You know what this book does, what it leaves out, and what each costs.
+        ends: You know who this book is for, which rules it follows, and when another tool is better.
       - slug: how-to-read
         title: How to read and run this book
         ends: You have run your first step and seen how the book proves it.
@@ -113,13 +113,13 @@ parts:
         pages:
           - slug: trust-certificates
             title: TLS certificates
-            ends: A client with a certificate of the wrong CA is refused.
+            ends: Every component has a certificate, and one from the wrong CA is rejected.
           - slug: trust-keys
             title: Other keys and tokens
-            ends: A second run changes nothing.
+            ends: Each machine's keys are ready in one directory.
           - slug: trust-backup
             title: Back up the keys
-            ends: You can sign certificates without the root key.
+            ends: Your keys are backed up, and the root key is offline.
       - slug: operating-system
         title: The operating system
         ends: Your first machine answers over ssh with the host key that you created.
@@ -142,26 +142,26 @@ parts:
             ends: Your data survives a power failure.
           - slug: etcd-members
             title: Add etcd members
-            ends: Three members keep the same data.
+            ends: Three members replicate your data.
           - slug: etcd-exercises
             title: "Exercises: etcd"
-            ends: You have found and repaired two faults.
+            ends: You have diagnosed and fixed two failures.
       - slug: base-services
         title: Base services
-        ends: Time, names, containers, images, the firewall, logs, and snapshots all work.
+        ends: Time, name resolution, the container runtime, the registry, logs, and snapshots all work.
         pages:
           - slug: base-containers
             title: runc and containerd
             ends: containerd runs a container.
           - slug: base-registry
             title: The image registry
-            ends: The registry serves images and refuses writes from the network.
+            ends: The registry serves images and rejects writes from the network.
           - slug: base-snapshots
             title: Scheduled etcd snapshots
-            ends: kfs-status reports that all services work.
+            ends: kfs-status reports that all services are healthy.
           - slug: base-exercises
             title: "Exercises: base services"
-            ends: You have found and repaired two faults.
+            ends: You have diagnosed and fixed two failures.
       - slug: ceph
         title: Ceph
         ends: A block device and a shared file system keep your data.
@@ -177,20 +177,20 @@ parts:
             ends: Your data survives a power failure.
           - slug: ceph-exercises
             title: "Exercises: Ceph"
-            ends: You have found and repaired two faults.
+            ends: You have diagnosed and fixed two failures.
       - slug: control-plane
         title: Control plane
-        ends: The API server works, and its audit log and encryption are proven.
+        ends: The API server runs, with an audit log and encryption at rest.
         pages:
           - slug: control-access
             title: kubectl and RBAC
-            ends: You have admin rights in the cluster.
+            ends: kubectl works, and you are the cluster's administrator.
           - slug: control-managers
             title: Controllers and the scheduler
-            ends: A pod waits for a node.
+            ends: The controllers have turned a Deployment into pods, which wait for a node.
           - slug: control-exercises
             title: "Exercises: the control plane"
-            ends: You have found and repaired two faults.
+            ends: You have diagnosed and fixed two failures.
       - slug: node
         title: Node
         ends: A pod reaches another by its Service's name.
@@ -367,7 +367,7 @@ parts:
             ends: Each fault has caused one message.
       - slug: renewal
         title: Renewing certificates
-        ends: Every program has a certificate for another year.
+        ends: Every component has a certificate for another year.
       - slug: parts
         title: Replacing hardware
         ends: A new disk has taken the place of a dead one.

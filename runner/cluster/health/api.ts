@@ -7,7 +7,9 @@ import { readFileSync } from 'node:fs';
 import { get, type IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
+import { pipeline } from 'node:stream/promises';
 import { connect } from 'node:tls';
+import { createGunzip } from 'node:zlib';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import type { Machine } from '../../machine/machine.ts';
@@ -30,12 +32,19 @@ export async function getTable(machine: Machine, paths: StatePaths, path: string
   const tunnel = await machine.tunnel(port);
   const socket = connect({ socket: tunnel, ...identity });
   try {
-    const options = { host: identity.servername, port, path, headers: { accept: TABLE }, signal };
+    const options = {
+      host: identity.servername,
+      port,
+      path,
+      headers: { accept: TABLE, 'accept-encoding': 'gzip' },
+      signal,
+    };
     const request = get({ ...options, createConnection: () => socket }).on('error', () => {});
     const [response] = (await once(request, 'response').catch(explain)) as [IncomingMessage];
     if (response.statusCode !== 200)
       throw new Error(`the API server answers ${response.statusCode} ${response.statusMessage}`);
-    return await json(response);
+    const isCompressed = response.headers['content-encoding'] === 'gzip';
+    return await (isCompressed ? pipeline(response, createGunzip(), json) : json(response));
   } finally {
     socket.on('error', () => {}).destroy();
     tunnel.on('error', () => {}).destroy();

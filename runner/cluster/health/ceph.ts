@@ -14,6 +14,10 @@ printf '%s\\n' status 'osd tree' 'osd pool ls detail' 'mon dump' versions |
     health: .[0].health.status,
     checks: [.[0].health.checks[] | select(.muted | not) | .summary.message],
     quorum: .[0].quorum_names,
+    metadataServers: (.[0].fsmap | if . then {
+      active: [.by_rank[]? | select(.status == "up:active")] | length,
+      standby: ((.["up:standby"] // 0) + ([.by_rank[]? | select(.status == "up:standby-replay")] | length))
+    } else null end),
     space: (.[0].pgmap | {used: .bytes_used, total: .bytes_total}),
     groups: [.[0].pgmap.pgs_by_state[]? | {state: .state_name, count}],
     tree: [.[1].nodes[] | {id, name, type, status, children}],
@@ -26,6 +30,7 @@ const answer = z.object({
   health: plainText,
   checks: z.array(plainText),
   quorum: z.array(plainText),
+  metadataServers: z.object({ active: z.number(), standby: z.number() }).nullable(),
   space: z.object({ used: z.number(), total: z.number() }),
   groups: z.array(z.object({ state: plainText, count: z.number() })),
   tree: z.array(

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { Machine } from '../../machine/machine.ts';
 import type { StatePaths } from '../../state.ts';
 import { getTable } from './api.ts';
+import { irreplaceableNodes } from './capacity.ts';
 import type { Pod } from './model.ts';
 import { plain, plainText } from './words.ts';
 
@@ -12,6 +13,8 @@ export interface Kubernetes {
   nodes: { name: string; ready: boolean; status: string; versions: Record<string, string> }[];
   /** Without those that have ended. `node` is absent while a pod waits for one. */
   pods: (Pod & { node?: string })[];
+  /** The nodes whose pods wouldn't fit on the others. Undefined if the answer doesn't tell. */
+  irreplaceable: string[] | undefined;
 }
 
 const table = z.object({
@@ -21,20 +24,27 @@ const table = z.object({
       z.object({
         cells: z.array(z.unknown()),
         conditions: z.array(z.object({ type: z.string() })).optional(),
-        object: z.object({ metadata: z.object({ name: plainText, namespace: plainText.default('') }) }),
+        object: z.looseObject({
+          metadata: z.looseObject({ name: plainText, namespace: plainText.default('') }),
+        }),
       }),
     )
     .nullable(),
 });
 
 export async function askKubernetes(machine: Machine, paths: StatePaths, signal: AbortSignal) {
-  const list = (kind: string) => getTable(machine, paths, `/api/v1/${kind}`, signal);
+  const list = (kind: string) => getTable(machine, paths, `/api/v1/${kind}?includeObject=Object`, signal);
   return parseKubernetes(...(await Promise.all([list('nodes'), list('pods')])));
 }
 
 export function parseKubernetes(nodes: unknown, pods: unknown): Kubernetes {
+  const [nodeRows, podRows] = [rowsOf(nodes), rowsOf(pods).filter(({ hasEnded }) => !hasEnded)];
   return {
-    nodes: rowsOf(nodes).map(({ name, cell }) => {
+    irreplaceable: irreplaceableNodes(
+      nodeRows.map(({ object }) => object),
+      podRows.map(({ object }) => object),
+    ),
+    nodes: nodeRows.map(({ name, cell }) => {
       const [runtime, version] = cell('Container-Runtime').split('://');
       return {
         name,
@@ -43,15 +53,13 @@ export function parseKubernetes(nodes: unknown, pods: unknown): Kubernetes {
         versions: { kubelet: cell('Version'), ...(runtime && version && { [runtime]: version }) },
       };
     }),
-    pods: rowsOf(pods)
-      .filter(({ hasEnded }) => !hasEnded)
-      .map(({ name, namespace, cell }) => ({
-        namespace,
-        name,
-        status: cell('Status'),
-        ready: cell('Status') === 'Running' && /^(\d+)\/\1$/.test(cell('Ready')),
-        ...(cell('Node') !== '<none>' && { node: cell('Node') }),
-      })),
+    pods: podRows.map(({ name, namespace, cell }) => ({
+      namespace,
+      name,
+      status: cell('Status'),
+      ready: cell('Status') === 'Running' && /^(\d+)\/\1$/.test(cell('Ready')),
+      ...(cell('Node') !== '<none>' && { node: cell('Node') }),
+    })),
   };
 }
 
@@ -59,7 +67,9 @@ function rowsOf(answer: unknown) {
   const { columnDefinitions, rows } = table.parse(answer);
   const columns = columnDefinitions.map(({ name }) => name);
   return (rows ?? []).map(({ cells, conditions, object }) => ({
-    ...object.metadata,
+    object,
+    name: object.metadata.name,
+    namespace: object.metadata.namespace,
     hasEnded: conditions?.some(({ type }) => type === 'Completed') ?? false,
     cell: (column: string) => plain(String(cells[columns.indexOf(column)] ?? '')),
   }));

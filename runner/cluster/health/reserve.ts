@@ -36,6 +36,8 @@ export function missingReserves(seen: Seen, all: MachineHealth[]): string[] {
     fixed.length > 0 && `the API’s address can’t move, because keepalived doesn’t run on ${listed(fixed)}`,
     !isDnsSpread(seen) && 'the cluster’s DNS isn’t ready on two machines',
     ofCeph(seen),
+    ofCephFs(seen),
+    ofCapacity(seen),
     !(isCurrent(seen.kubernetes, seen.now) && members.filter(({ node }) => node?.ready).length > 1) &&
       'no second node is known to be ready',
     !members.every(passes) && 'not all tests have passed',
@@ -50,6 +52,21 @@ function ofCeph({ ceph, now }: Seen): string | false {
   if (!hasSpare(quorum.length, monitors.length)) return 'Ceph needs every monitor';
   if (Math.min(...copies) < 3) return `Ceph keeps only ${count(Math.min(...copies), 'copy', 'copies')}`;
   return !groups.every(isClean) && 'Ceph’s copies aren’t complete';
+}
+
+/** Each machine runs one metadata server, so a standby is never on the active one's machine. */
+function ofCephFs({ ceph, now }: Seen): string | false {
+  if (!ceph.value || !isCurrent(ceph, now)) return false;
+  const servers = ceph.value.metadataServers;
+  if (!servers) return 'the state of CephFS is unknown';
+  if (servers.active === 0) return 'CephFS has no active metadata server';
+  return servers.standby === 0 && 'CephFS has no standby metadata server';
+}
+
+function ofCapacity({ kubernetes, now }: Seen): string | false {
+  const nodes = isCurrent(kubernetes, now) ? kubernetes.value?.irreplaceable : undefined;
+  if (!nodes) return 'it’s unknown whether the pods would fit on the other nodes';
+  return nodes.length > 0 && `the pods of ${listed(nodes)} request more than the other nodes have free`;
 }
 
 function isDnsSpread({ kubernetes }: Seen): boolean {

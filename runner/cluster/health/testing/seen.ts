@@ -31,11 +31,13 @@ export function wellCluster(count = 3): Seen {
     ceph: fresh({
       ...{ health: 'HEALTH_OK', checks: [], versions: ['18.2.7'], copies: [Math.min(count, 3)] },
       ...{ monitors: names.slice(0, 3), quorum: names.slice(0, 3) },
+      metadataServers: { active: 1, standby: Math.min(count, 3) - 1 },
       space: { used: 2 ** 30, total: count * 10 * 2 ** 30 },
       groups: [{ state: 'active+clean', count: 81 }],
       disks: names.map((machine, at) => ({ name: `osd.${at}`, up: true, machine })),
     }),
     kubernetes: fresh({
+      irreplaceable: count > 1 ? [] : names,
       nodes: names.map((name, at) => ({ ...like(at), name })),
       pods: names.flatMap((name, at) =>
         three.pods.filter(({ node }) => node === like(at).name).map(pod => ({ ...pod, node: name })),

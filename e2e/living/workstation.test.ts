@@ -11,6 +11,8 @@ import { accessOf, BackupSource } from '../../runner/cluster/restore/source.ts';
 import { loadPlan } from '../../runner/plan/load.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { builtFile } from '../../software/built-file.ts';
+import { loadComponents } from '../../software/component.ts';
+import { mirrorPath } from '../../software/pinned.ts';
 
 const restic = await builtFile('restic');
 const cwd = mkdtempSync(join(tmpdir(), 'kfs-restore it-'));
@@ -47,25 +49,50 @@ printf '%s\\n' "$@" > '${cwd}/words'
 exec unshare --map-root-user --mount sh -ec 'mount --bind "$0" /mnt; exec /usr/lib/openssh/sftp-server -R' '${cwd}/disk'
 EOF`);
 
-const restore = (state: string, backups: string, keys: string, repository = 'disk') =>
+const restore = (state: string, backups: string, keys: string, repository = 'disk', ...flags: string[]) =>
   execa(
     join(CHECKOUT, 'kfs'),
     [
       ...['--state', state, 'restore', 'workstation', repository],
-      ...[`--backup-passphrase-file=${backups}`, `--passphrase-file=${keys}`],
+      ...[`--backup-passphrase-file=${backups}`, `--passphrase-file=${keys}`, ...flags],
     ],
-    { cwd, env: { PATH, RESTIC_PASSWORD_FILE: 'another' }, reject: false, all: true },
+    {
+      cwd,
+      env: { PATH, RESTIC_PASSWORD_FILE: 'another', XDG_CACHE_HOME: join(cwd, 'builds') },
+      reject: false,
+      all: true,
+    },
   );
 
 test('wrong passphrases are named, and the next attempt gets keys, plan, and the intact software', async () => {
   assert.match((await restore('new', 'wrong', 'keys')).stderr, /the passphrase is wrong/);
   assert.match((await restore('new', 'backups', 'keys', 'mirror')).stderr, /there is no repository/);
   assert.match((await restore('new', 'backups', 'wrong')).stderr, /passphrase does not open/);
-  const { exitCode, all } = await restore('new', 'backups', 'keys');
+  const { exitCode, all } = await restore('new', 'backups', 'keys', 'disk', '--trust-software');
   assert.equal(exitCode, 0, all);
   assert.match(all, /that copy is of no use/);
   await shell('diff -r old/pki new/pki; cmp old/cluster.yaml new/cluster.yaml; diff -r mirror new/mirror');
   assert.match((await restore('new', 'backups', 'keys')).stderr, /go on with: kfs restore everything/);
+  await assert.rejects(shell('"$KFS" --state new restore everything --new-keys'), /wasn't verified/);
+});
+
+test('of a snapshot that a thief has added, only binaries with a digest in the checkout are taken', async () => {
+  const pathOf = (name: string) => mirrorPath(loadComponents().find(one => one.name === name)!, name);
+  await shell(`cp -a disk stolen; mkdir thief; cd thief
+install -D '${await builtFile('pause')}' mirror/${pathOf('pause')}
+for file in ${pathOf('helm')} ${pathOf('restic')} images/traefik/3.8.3/index.json; do
+  echo planted by the thief | install -D /dev/stdin "mirror/$file"
+done
+(cd mirror; find . -type f -exec sha256sum {} + > ../list; mv ../list SHA256SUMS)
+export RESTIC_REPOSITORY=../stolen/restic
+time=$(restic --no-cache snapshots --tag=cluster --json | jq -r '.[0].time[:19] | sub("T"; " ")')
+restic --no-cache forget --tag=software --unsafe-allow-remove-all
+tar -c mirror | restic --no-cache backup --stdin --stdin-filename=mirror.tar --tag=software --time="$time"`);
+  const { exitCode, all } = await restore('robbed', 'backups', 'keys', 'stolen');
+  assert.equal(exitCode, 0, all);
+  assert.ok(all.includes(`rejected ${pathOf('helm')}`), all);
+  await shell(`test ! -e robbed/mirror; cmp builds/kfs/software/pause/*/pause thief/mirror/${pathOf('pause')}
+if grep -r 'planted by' robbed builds; then false; fi`);
 });
 
 test('a state directory that is in use stays as it is', async () => {
@@ -114,6 +141,8 @@ test("a backup of an earlier edition isn't called complete, and a newer book kee
   assert.equal((await listBackups(source))[0]!.complete, null);
   await shell('cd tree; restic --no-cache backup . --tag=cluster,kubernetes=1.35.1,edition=0.1.0+abc');
   const { all } = await restore('later', 'backups', 'keys');
+  assert.match(all, /neither verify nor build kubernetes 1.35.1.*--trust-software/s);
+  assert.equal((await restore('later', 'backups', 'keys', 'disk', '--trust-software')).exitCode, 0);
   assert.match(all, /holds kubernetes at 1.35.1.*edition is 0.1.0\+abc/s);
   assert.equal(loadPlan(join(cwd, 'later/cluster.yaml')).versions.kubernetes, '1.35.1');
 });

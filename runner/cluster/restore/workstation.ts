@@ -1,8 +1,6 @@
 /** Fills an empty state directory from a backup: the keys, the plan, and the software. */
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { execa } from 'execa';
-import { z } from 'zod';
 import { KfsError } from '../../../base/errors.ts';
 import { replaceFile } from '../../../base/replace-file.ts';
 import type { Ask } from '../../pki/backup-file.ts';
@@ -11,13 +9,20 @@ import type { StatePaths } from '../../state.ts';
 import type { Backup } from '../backup/catalog.ts';
 import { ProcedureProgress } from '../procedure/progress.ts';
 import { FILL } from './rebuild.ts';
+import { takePinned, unpackMirror } from './software.ts';
 import type { BackupSource } from './source.ts';
-import { holdVersions } from './versions.ts';
+import { assertBuildable, holdVersions } from './versions.ts';
 
 const SEALED_KEYS = '/shared/backup/keys.pem';
 
 /** Noted when the directory is complete. */
 export const FILLED = 'workstation';
+
+/** Noted if the directory has no software that came from the backups unverified. */
+export const VERIFIED = 'verified';
+
+/** The only files that `kfs pki backup` writes. */
+const KEY_FILES = /^(pki\/|ssh\/(id_ed25519(\.pub)?|known_hosts)$|cluster\.yaml$)/;
 
 export interface Filling {
   source: BackupSource;
@@ -25,6 +30,8 @@ export interface Filling {
   /** For the passphrase of the keys. */
   ask: Ask;
   tell(line: string): void;
+  /** Takes the backups' mirror as it is, without comparing it with this checkout. */
+  trustSoftware?: boolean | undefined;
 }
 
 /** Keys that an interrupted attempt has restored don't count. */
@@ -54,13 +61,16 @@ export async function fillWorkstation(paths: StatePaths, filling: Filling): Prom
   if (!existsSync(paths.pki)) {
     const sealed = join(paths.restoring, 'keys.pem');
     await source.dump(backup.id, SEALED_KEYS, sealed);
-    await restore(paths, sealed, [], ask, tell);
+    for (const name of await restore(paths, sealed, [], ask, tell)) {
+      if (KEY_FILES.test(name)) continue;
+      rmSync(join(paths.root, name));
+      tell(`rejected ${JSON.stringify(name)}: it doesn't belong in a backup of the keys`);
+    }
     rmSync(sealed);
     tell('restored the keys and the plan');
   }
-  const hasSoftware = existsSync(join(paths.mirror, 'SHA256SUMS')) || (await fillMirror(paths, filling));
-  holdVersions(paths, backup, tell);
-  progress.add(FILLED);
+  const hasSoftware = await fetchSoftware(paths, filling);
+  progress.add(FILLED, ...(hasMirror(paths) ? [] : [VERIFIED]));
   return hasSoftware;
 }
 
@@ -71,34 +81,23 @@ export function chooseForSteps({ restoring }: StatePaths, id: string | undefined
   else rmSync(join(restoring, 'backup'), { force: true });
 }
 
-/** The software that the cluster had at the time of the backup comes first. An interrupted copy is passed over. */
-async function fillMirror(paths: StatePaths, { source, backup, tell }: Filling): Promise<boolean> {
-  const snapshots = z
-    .array(z.object({ id: z.string(), time: z.coerce.date() }))
-    .parse(JSON.parse(await source.ask('snapshots', '--tag=software', '--json')))
-    .sort((a, b) => a.time.getTime() - b.time.getTime());
-  const isEarlier = ({ time }: { time: Date }) => time <= new Date(backup.time);
+async function fetchSoftware(paths: StatePaths, filling: Filling): Promise<boolean> {
+  const { backup, tell, trustSoftware } = filling;
   const draft = join(paths.restoring, 'software');
-  const mirror = join(draft, 'mirror');
-  for (const { id } of [
-    ...snapshots.filter(isEarlier).reverse(),
-    ...snapshots.filter(one => !isEarlier(one)),
-  ]) {
-    tell(`fetching the software ${id.slice(0, 8)}`);
-    rmSync(draft, { recursive: true, force: true });
-    mkdirSync(draft);
-    await source.dump(id, '/mirror.tar', join(draft, 'mirror.tar'));
-    const unpack =
-      'tar --extract --no-same-owner --file=mirror.tar && cd mirror && sha256sum --check --quiet SHA256SUMS';
-    const { failed, stderr } = await execa('sh', ['-c', unpack], { cwd: draft, reject: false });
-    if (failed) {
-      tell(`that copy is of no use: ${stderr.split('\n')[0]}`);
-      continue;
+  try {
+    const unpacked = hasMirror(paths) ? undefined : await unpackMirror(draft, filling);
+    holdVersions(paths, backup, unpacked ?? paths.mirror, tell);
+    if (unpacked && trustSoftware) {
+      rmSync(paths.mirror, { recursive: true, force: true });
+      renameSync(unpacked, paths.mirror);
+    } else if (unpacked) {
+      assertBuildable(paths, backup);
+      await takePinned(unpacked, tell);
     }
-    rmSync(paths.mirror, { recursive: true, force: true });
-    renameSync(mirror, paths.mirror);
-    break;
+    return unpacked !== undefined || hasMirror(paths);
+  } finally {
+    rmSync(draft, { recursive: true, force: true });
   }
-  rmSync(draft, { recursive: true, force: true });
-  return existsSync(join(paths.mirror, 'SHA256SUMS'));
 }
+
+const hasMirror = ({ mirror }: StatePaths): boolean => existsSync(join(mirror, 'SHA256SUMS'));

@@ -7,7 +7,7 @@ import { execa } from 'execa';
 import { testFolder } from '../../../../software/testing/folder.ts';
 import { ProcedureProgress } from '../../../cluster/procedure/progress.ts';
 import { FILL } from '../../../cluster/restore/rebuild.ts';
-import { FILLED } from '../../../cluster/restore/workstation.ts';
+import { FILLED, VERIFIED } from '../../../cluster/restore/workstation.ts';
 import { CHECKOUT, statePaths } from '../../../state.ts';
 
 const PLAN = `name: home
@@ -29,6 +29,8 @@ test('a restore lists its stages, and erases no machine that is not named', asyn
       reject: false,
     });
 
+  assert.match((await restore('--new-keys', '--dry-run')).stderr, /wasn't verified/);
+  new ProcedureProgress(paths, FILL).add(VERIFIED);
   const { stdout } = await restore('--new-keys', '--dry-run');
   assert.deepEqual(stdout.match(/^[A-Z].*:$/gm), [
     'Make sure that the old cluster is gone:',

@@ -15,6 +15,7 @@ import {
   chooseForSteps,
   FILLED,
   fillWorkstation,
+  VERIFIED,
 } from '../../../cluster/restore/workstation.ts';
 import { loadPlan } from '../../../plan/load.ts';
 import { ofLab } from '../../../plan/plan.ts';
@@ -46,6 +47,11 @@ const EVERYTHING_HELP = `
 First run \`kfs restore workstation\` in a new state directory, and write the new
 machines into the plan. The exit code is 1 if a saved claim hasn't come back.`;
 
+export const TRUST_SOFTWARE = [
+  '--trust-software',
+  "use the backups' software without verifying it (never after a theft)",
+] as const;
+
 export function registerEverything(restore: Command): void {
   restore
     .command('workstation')
@@ -54,6 +60,7 @@ export function registerEverything(restore: Command): void {
     .option(...FROM)
     .option(...BACKUPS_PASSPHRASE)
     .option(...KEYS_PASSPHRASE)
+    .option(...TRUST_SOFTWARE)
     .option(...DRY_RUN)
     .addHelpText('after', WORKSTATION_HELP)
     .action(workstation);
@@ -73,11 +80,11 @@ export function registerEverything(restore: Command): void {
 
 async function workstation(
   named: string,
-  flags: PassphraseFlags & { from?: string; dryRun?: boolean },
+  flags: PassphraseFlags & { from?: string; dryRun?: boolean; trustSoftware?: boolean },
   command: Command,
 ): Promise<void> {
   const context = globals(command);
-  const { dryRun = false } = flags;
+  const { dryRun = false, trustSoftware } = flags;
   assertEmpty(context.paths);
   const repository = repositoryOf(named.trim());
   const passphrase = (await askFor('backups', flags.backupPassphraseFile)).trim();
@@ -87,7 +94,13 @@ async function workstation(
     await warnIfIncomplete(source, backup, flags.from === undefined);
     if (dryRun) return printResult(context, { dryRun, backup }, `would use ${nameOf(backup)}`);
     const ask = () => askFor('keys', flags.passphraseFile);
-    const software = await fillWorkstation(context.paths, { source, backup, ask, tell: teller(context) });
+    const software = await fillWorkstation(context.paths, {
+      source,
+      backup,
+      ask,
+      tell: teller(context),
+      trustSoftware,
+    });
     const lines = [
       `restored the workstation from ${nameOf(backup)}`,
       ...(software ? [] : ['The backups have no intact software, so the next command builds it.']),
@@ -113,6 +126,14 @@ async function everything(flags: Flags, command: Command): Promise<void> {
     });
   const { paths } = context;
   const tell = teller(context);
+  if (flags.newKeys && notedTarget(paths) === undefined && !progress.has(VERIFIED))
+    throw new KfsError(
+      'refused',
+      `the software in ${paths.mirror} wasn't verified, and a thief may have changed it`,
+      {
+        next: 'begin again in a new state directory, without --trust-software: kfs --state DIRECTORY restore workstation …',
+      },
+    );
   const target = flags.newKeys ? newTarget(paths, flags.newTarget) : notedTarget(paths);
   const expected = () =>
     interruptible(signal => expectedOf(paths, new BackupPrograms(paths, { tell, signal }), id));

@@ -15,6 +15,7 @@ import { printResult } from '../../terminal/result.ts';
 import { FROM, nameOf, warnIfIncomplete } from '../backup/session.ts';
 import { reporter } from '../lab/print.ts';
 import { whole } from '../lab/quirks.ts';
+import { TRUST_SOFTWARE } from './everything.ts';
 import { printOutcomes } from './outcomes.ts';
 import { askFor, BACKUPS_PASSPHRASE, KEYS_PASSPHRASE, type PassphraseFlags } from './passphrases.ts';
 
@@ -28,6 +29,7 @@ interface Flags extends ProcedureFlags, PassphraseFlags {
   allMachines?: boolean;
   memory: number;
   keep?: boolean;
+  trustSoftware?: boolean;
 }
 
 export function registerRehearsal(restore: Command): void {
@@ -36,6 +38,7 @@ export function registerRehearsal(restore: Command): void {
     .option(...FROM)
     .option(...BACKUPS_PASSPHRASE)
     .option(...KEYS_PASSPHRASE)
+    .option(...TRUST_SOFTWARE)
     .option('--all-machines', 'as many machines as the plan has (default: one)')
     .option('--memory <MiB>', 'memory of each machine', whole(2560, 65536), 4096)
     .option('--keep', 'leave the lab running, so that you can look at your data')
@@ -59,8 +62,8 @@ async function rehearse(flags: Flags, command: Command): Promise<void> {
     if (flags.dryRun) return { source, backup };
     tell(`rehearsing ${nameOf(backup)} in ${real.paths.rehearsal}`);
     const ask = () => askFor('keys', flags.passphraseFile);
-    const { memory, allMachines = false } = flags;
-    const rehearsal = { source, backup, ask, tell, report, signal, memory, allMachines };
+    const { memory, allMachines = false, trustSoftware } = flags;
+    const rehearsal = { source, backup, ask, tell, report, signal, memory, allMachines, trustSoftware };
     return { source, backup, prepared: await prepareRehearsal(real.paths, rehearsal) };
   });
   if (!prepared)

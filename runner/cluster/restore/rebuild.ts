@@ -23,7 +23,7 @@ export const fillSteps = (newKeys = false): string[] => [
   ...['restore-pods-stop', 'restore-volumes', 'restore-api-stop'],
   ...['restore-etcd-stop', 'restore-etcd-choose', 'restore-etcd-members', 'restore-etcd-start'],
   ...(newKeys ? ['theft-read-secrets', 'restore-api-start', 'theft-objects'] : ['restore-api-start']),
-  ...['restore-nodes', 'node-planned', 'restore-kubelets', 'restore-ready'],
+  ...['restore-nodes', 'node-planned', 'node-routes-access', 'restore-kubelets', 'restore-ready'],
   ...(newKeys ? ['node-metrics', 'theft-write-secrets', 'control-keys', 'theft-old-key'] : []),
 ];
 

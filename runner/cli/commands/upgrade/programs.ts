@@ -6,8 +6,9 @@ import { decidePrograms } from '../../../cluster/upgrade/decide.ts';
 import { impactText } from '../../../cluster/upgrade/impact.ts';
 import { drains, type Upgrade } from '../../../cluster/upgrade/programs.ts';
 import { type Change, changeInWords } from '../../../cluster/upgrade/versions.ts';
+import { adviceOnBackup } from '../../../pki/unsaved.ts';
 import type { Plan } from '../../../plan/plan.ts';
-import type { Globals } from '../../context.ts';
+import { type Globals, teller } from '../../context.ts';
 import { assertFinished, operate, printLine } from '../../procedure.ts';
 import { announce, type UpgradeFlags } from './show.ts';
 
@@ -38,6 +39,8 @@ export async function programs(context: Globals, flags: UpgradeFlags): Promise<v
     const hint = back ? 'Your plan now asks for them' : 'To go back: kfs upgrade --back';
     const done = changes.length > 0 ? `the cluster has these versions. ${hint}` : 'the cluster is up to date';
     printLine(context, { procedure: 'upgrade', done: true, changes }, done);
+    const advice = adviceOnBackup(context.paths);
+    if (advice) teller(context)(advice);
   });
 }
 

@@ -44,9 +44,7 @@ test('a reader can name the mirror, and a builder does without backports once th
   assert.equal(parseTold(''), undefined);
   assert.throws(() => parseTold('mirror.example/debian'), /KFS_DEBIAN_MIRROR/);
   const sources = (backports: boolean) =>
-    mmdebstrapArgv('/r', { security: '', ...told, options: [] }, backports).filter(word =>
-      word.startsWith('deb '),
-    );
+    mmdebstrapArgv('/r', { ...told, options: [] }, backports).filter(word => word.startsWith('deb '));
   assert.deepEqual(sources(false), [
     'deb http://mirror.example/debian trixie main',
     'deb http://mirror.example/debian trixie-updates main',

@@ -43,7 +43,7 @@ test('only signed text counts, also after the key has expired', async () => {
 
 test("a suite that is gone is empty, and one without Debian's signature is refused", async t => {
   const folder = testFolder(t);
-  const mirror = { archive: (await fileServer(t, folder)).url, options: [] };
+  const mirror = { archive: (await fileServer(t, folder)).url, security: '', options: [] };
   assert.deepEqual(await packagesOf(mirror, 'trixie'), []);
   mkdirSync(join(folder, 'dists/trixie'), { recursive: true });
   for (const text of [(await signed('Codename: trixie')).message, '<html>Please log in</html>']) {

@@ -100,7 +100,7 @@ parts:
         pages:
           - slug: hardware
             title: The hardware report
-            ends: You know your machine's cards, disks, and problems.
+            ends: You know your machine's network interfaces, disks, and hardware problems.
           - slug: plan
             title: The plan
             ends: The plan is valid.
@@ -122,17 +122,17 @@ parts:
             ends: Your keys are backed up, and the root key is offline.
       - slug: operating-system
         title: The operating system
-        ends: Your first machine answers over ssh with the host key that you created.
+        ends: Your first machine is reachable over ssh, with the host key that you created.
         pages:
           - slug: os-config
             title: Install the machine
-            ends: The machine answers ssh with the host key that you pinned.
+            ends: The machine is installed, and presents the host key that you pinned.
           - slug: os-refusals
             title: Test the hardening
             ends: The machine comes back from a reboot with the same settings.
           - slug: os-network
             title: Install over the network
-            ends: You know how to install machines without a stick.
+            ends: You know how to install machines without a USB stick.
       - slug: etcd
         title: Bootstrap etcd
         ends: etcd is healthy and rejects clients without the right certificate.
@@ -302,7 +302,7 @@ parts:
         ends: The cluster no longer waits for a machine that is gone.
       - slug: zero-touch
         title: Zero-touch PXE installation
-        ends: You switch on a new machine and do nothing else.
+        ends: A new machine installs itself and joins the cluster when you switch it on.
         pages:
           - slug: zero-touch-away
             title: PXE from the cluster

@@ -193,29 +193,29 @@ parts:
             ends: You have diagnosed and fixed two failures.
       - slug: node
         title: Node
-        ends: A pod reaches another by its Service's name.
+        ends: A pod reaches another through a Service's DNS name.
         pages:
           - slug: node-joining
             title: Node TLS bootstrapping
-            ends: The approver runs.
+            ends: New nodes get their certificates automatically.
           - slug: node-pod-network
             title: The pod network and CNI
-            ends: The firewall rules for pods are loaded.
+            ends: The CNI plugins, firewall rules, and routes for pods are in place.
           - slug: node-kubelet
             title: The kubelet
             ends: The node is ready.
           - slug: node-services
             title: Services and cluster DNS
-            ends: The cluster’s DNS is available.
+            ends: Services have ClusterIPs, and cluster DNS resolves their names.
           - slug: node-policies
             title: Network policies and metrics
-            ends: Metrics arrive from the node.
+            ends: NetworkPolicies are enforced, and metrics arrive from the node.
           - slug: node-proof
             title: Your first Deployment
-            ends: A web server in two pods answers again after a reboot.
+            ends: A Deployment with two replicas responds again after a reboot.
           - slug: node-exercises
             title: "Exercises: the node"
-            ends: You have found and repaired three faults.
+            ends: You have found and fixed three problems on a node.
       - slug: storage
         title: Persistent storage
         ends: A pod's data outlives the pod.

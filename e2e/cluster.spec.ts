@@ -29,7 +29,7 @@ const verdict = (page: Page) => page.locator('.cluster-verdict');
 test('each part appears when the machines get it, and links to its chapter', async ({ page, runner }) => {
   await page.goto(runner.at('/basics/files/'));
   await page.getByRole('link', { name: 'Cluster', exact: true }).click();
-  await expect(verdict(page)).toHaveText('All 3 machines answer.');
+  await expect(verdict(page)).toHaveText('All 3 machines are up.');
   await expect(part(page, 'etcd')).toContainText('Comes with Bootstrap etcd');
   await expect(part(page, 'ceph').getByRole('link')).toHaveAttribute('href', '/one-machine/ceph/');
   await expect(page.getByRole('button', { name: 'Cut power' })).toHaveCount(0);
@@ -38,7 +38,7 @@ test('each part appears when the machines get it, and links to its chapter', asy
   for (const name of NAMES) programs[name]!.hasStatus();
   for (const name of NAMES) programs[name]!.runsEtcd(name === 'n1');
   programs.n1!.hasAddress(API);
-  await expect(part(page, 'etcd')).toContainText('3 of 3 members answer, and a write needs 2.');
+  await expect(part(page, 'etcd')).toContainText('3 of 3 members up, and a write needs 2.');
   await expect(box(page, 'n1')).toContainText(new RegExp(`API ${API}.*etcdleader`));
   await expect(part(page, 'ceph')).toContainText('Comes with');
 
@@ -47,18 +47,18 @@ test('each part appears when the machines get it, and links to its chapter', asy
   // The sshds keep their own host keys.
   init(loadPlan(paths.plan), { ...paths, knownHosts: `${paths.knownHosts}.unused` });
   stopApi = await startApiServer(paths, loadPlan(paths.plan));
-  await expect(part(page, 'ceph')).toContainText(/3 of 3 disks up.*Pools keep 3 copies.*of 30\.0 GiB used/);
+  await expect(part(page, 'ceph')).toContainText(/3 of 3 disks up.*Pools keep 3 replicas.*of 30\.0 GiB used/);
   await expect(part(page, 'kubernetes')).toContainText('3 of 3 nodes ready');
   await expect(part(page, 'certificates')).toContainText(/expires in \d+ days/);
   await expect(box(page, 'n2')).toContainText(/NodeReady.*kube-network-policies.*kubelet\sv1\./);
-  await expect(verdict(page)).toContainText(/All 3 machines answer, and \d+ tests pass/);
+  await expect(verdict(page)).toContainText(/All 3 machines are up, and \d+ tests pass/);
   await expectAccessible(page);
 });
 
 test('kfs health prints the same beside the running server', async ({ runner }) => {
   const { exitCode, stdout } = await runner.kfs('health');
-  expect(stdout).toMatch(/^✔ All 3 machines answer, and \d+ tests pass/);
-  expect(stdout).toMatch(/✔ n1 +10\.99\.0\.11 \+API +answers .* leader +1\/1 up +Ready/);
+  expect(stdout).toMatch(/^✔ All 3 machines are up, and \d+ tests pass/);
+  expect(stdout).toMatch(/✔ n1 +10\.99\.0\.11 \+API +up .* leader +1\/1 up +Ready/);
   expect(stdout).toContain('3 of 3 nodes ready');
   expect(exitCode).toBe(0);
 });
@@ -88,7 +88,7 @@ test('a failing test is a fault with a cure, and its report stays text', async (
 
 test('a machine goes silent, the others take over, and a recording has it, too', async ({ page, runner }) => {
   await page.goto(runner.at('/cluster/'));
-  await expect(verdict(page)).toContainText('All 3 machines answer');
+  await expect(verdict(page)).toContainText('All 3 machines are up');
   const file = join(runner.state, 'recording.json');
   const recorder = runner.kfs('health', '--record', file);
   let printed = '';
@@ -98,24 +98,24 @@ test('a machine goes silent, the others take over, and a recording has it, too',
   await expect.poll(() => printed).toContain('Watching');
 
   const reconnect = runner.machine('n1').silenceLinks();
-  await expect(box(page, 'n1')).toContainText(/no answer.*was leader.*Last answer \d+\ss ago/);
+  await expect(box(page, 'n1')).toContainText(/unreachable.*was leader.*Last response \d+\ss ago/);
   await runner.machine('n1').down();
   reconnect();
   programs.n2!.hasAddress(API);
   programs.n3!.runsEtcd(true);
   await expect(box(page, 'n2')).toContainText(`API ${API}`);
   await expect(box(page, 'n1')).not.toContainText('API');
-  await expect(part(page, 'etcd')).toContainText(/2 of 3 members answer.*n3 is the leader/);
+  await expect(part(page, 'etcd')).toContainText(/2 of 3 members up.*n3 is the leader/);
   await expect(page.getByRole('region', { name: 'What has happened' })).toContainText(
-    'n1 has stopped answering',
+    'n1 has stopped responding',
   );
-  await expect(part(page, 'kubernetes')).not.toContainText('The last answer');
+  await expect(part(page, 'kubernetes')).not.toContainText('The last response');
   await expectAccessible(page);
 
-  await expect.poll(() => printed).toMatch(/n1 has stopped answering/);
+  await expect.poll(() => printed).toMatch(/n1 has stopped responding/);
   recorder.kill('SIGINT');
   expect((await recorder).exitCode).toBe(1);
-  expect(readFileSync(file, 'utf8')).toContain('n1 has stopped answering');
+  expect(readFileSync(file, 'utf8')).toContain('n1 has stopped responding');
 });
 
 test('without the API, its last answer says its age, and without the runner the whole page does', async ({
@@ -126,7 +126,7 @@ test('without the API, its last answer says its age, and without the runner the 
   await expect(part(page, 'kubernetes')).toContainText('2 of 3 nodes ready');
   stopApi?.();
   await expect(part(page, 'kubernetes')).toContainText(
-    /No API server answers.*The last answer came \d+\ss ago/,
+    /No API server responds.*The last response came \d+\ss ago/,
   );
   await expect(page.getByRole('region', { name: 'What to do' })).toContainText('accepts no connection');
   programs.n3!.runsEtcd(false);

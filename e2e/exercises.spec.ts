@@ -14,7 +14,7 @@ test('an exercise breaks neither a real machine nor one that is unwell', async (
   runner.editPlan('    disk:', '    power: lab\n    disk:');
   writeFileSync(fault, '');
   await page.getByRole('button', { name: 'Break it' }).first().click();
-  await expect(page.locator('kfs-exercise').first()).toContainText("isn't well now");
+  await expect(page.locator('kfs-exercise').first()).toContainText('is already unhealthy');
   rmSync(fault);
 });
 

@@ -35,21 +35,21 @@ test('“Run on all 3” restarts one machine after the other', async ({ page, r
   expect(moments).toEqual(moments.toSorted());
 });
 
-test('no machine restarts while another is unwell or off, and the unwell one can be repaired', async ({
+test('no machine restarts while another is unhealthy or off, and the unwell one can be repaired', async ({
   page,
   runner,
 }) => {
   await page.goto(runner.at('/cluster/turns/'));
   touch(runner, 'n2', 'sick');
   await runButton(page, 'restart', 'n1').click();
-  await expect(rowOf(page, 'restart', 'n1')).toContainText('n2 is unwell');
+  await expect(rowOf(page, 'restart', 'n1')).toContainText('n2 is unhealthy');
   await runButton(page, 'restart', 'n2').click();
   await expect.poll(() => lines(runner, 'n2', 'restarts').length).toBe(4);
   await expectStatus(page, 'restart', 'n2', 'done');
   await runner.machine('n3').down();
   expect(await runner.kfs('run', 'restart', '--force', '--on', 'n1')).toMatchObject({
     exitCode: 1,
-    all: expect.stringContaining('n3 is unwell'),
+    all: expect.stringContaining('n3 is unhealthy'),
   });
   await runner.machine('n3').up();
   expect(lines(runner, 'n1', 'restarts')).toHaveLength(2);

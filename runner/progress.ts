@@ -99,7 +99,7 @@ export function exerciseWords(cells: Cell[]): string {
   const states = cells.flatMap(({ exercise }) => exercise ?? []);
   if (states.length === 0) return '';
   const solved = states.filter(state => state === 'solved').length;
-  const open = states.includes('broken') ? ' One is open, so your cluster has a fault.' : '';
+  const open = states.includes('broken') ? ' One is open, so your cluster is still broken.' : '';
   return `You have solved ${solved} of ${states.length} exercises.${open}`;
 }
 

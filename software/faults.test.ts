@@ -68,8 +68,8 @@ test('what is said names what is faulty, in which version it is mended, and whos
       { name: 'crane', version: '0.22.1', faults: [] },
     ],
   });
-  assert.match(said, /^kubernetes 1\.37\.3 has code with 1 known fault:$/m);
+  assert.match(said, /^kubernetes 1\.37\.3 has code with 1 known vulnerability:$/m);
   assert.match(said, /^ {2}GO-2026-6603 {2}golang\.org\/x\/net 0\.57\.0, fixed in 0\.60\.0$/m);
-  assert.match(said, /^no known faults: crane$/m);
+  assert.match(said, /^no known vulnerabilities: crane$/m);
   assert.match(said, /Go vulnerability database.*2026-11-05.*CC BY 4\.0/);
 });

@@ -54,7 +54,7 @@ export const builtFromSource = (components: Component[]): Component[] =>
 export async function knownFaults(components: Component[], builder: Builder): Promise<Faults> {
   const built = builtFromSource(components);
   const asked = await runWithGo(builder, ['go', 'mod', 'download', '-json', `${DATA}@latest`], {
-    what: 'fetching the list of known faults',
+    what: 'fetching the vulnerability database',
   });
   const { Dir: folder, Version: version } = JSON.parse(asked) as { Dir: string; Version: string };
   const out = await mkdtemp(join(tmpdir(), 'kfs-faults-'));
@@ -67,7 +67,7 @@ export async function knownFaults(components: Component[], builder: Builder): Pr
         ...built.map(one => ({ from: buildFolder(one), to: `/tmp/built/${one.name}` })),
       ],
       cwd: '/src',
-      what: 'searching the builds for known faults',
+      what: 'searching the builds for known vulnerabilities',
     });
     const found = (component: Component) =>
       programsOf(component).map(async program => ({
@@ -135,14 +135,14 @@ export function faultsInWords({ data, components }: Faults): string {
   const bad = components.filter(({ faults }) => faults.length > 0);
   const clean = components.filter(({ faults }) => faults.length === 0).map(({ name }) => name);
   const lines = bad.flatMap(({ name, version, faults }) => [
-    `${name} ${version} has code with ${faults.length} known ${faults.length === 1 ? 'fault' : 'faults'}:`,
+    `${name} ${version} has code with ${faults.length} known ${faults.length === 1 ? 'vulnerability' : 'vulnerabilities'}:`,
     ...faults.map(
       ({ id, module, version, mended, summary }) =>
         `  ${id}  ${module} ${version}, ${mended ? `fixed in ${mended}` : 'not fixed yet'}\n    ${summary}`,
     ),
   ]);
-  if (clean.length > 0) lines.push(`no known faults: ${clean.join(', ')}`);
-  if (bad.length > 0) lines.push('for details of a fault, add its name to https://pkg.go.dev/vuln/');
+  if (clean.length > 0) lines.push(`no known vulnerabilities: ${clean.join(', ')}`);
+  if (bad.length > 0) lines.push('for details of a vulnerability, add its name to https://pkg.go.dev/vuln/');
   lines.push(`(data: Go vulnerability database, go.dev/security/vuln, of ${data}; licence CC BY 4.0)`);
   return `${lines.join('\n')}\n`;
 }

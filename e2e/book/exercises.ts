@@ -19,7 +19,7 @@ export const exercisesSuite: Suite = {
   name: 'exercises',
   scope: 'full',
   minutes: 80,
-  about: 'each exercise breaks a well cluster, outlasts a reboot, and is solved',
+  about: 'each exercise breaks a healthy cluster, survives a reboot, and is solved',
   matches: filter =>
     globSync(join(CHECKOUT, 'content/docs/*/*-exercises.mdx')).some(page =>
       readFileSync(page, 'utf8').includes(`data-name="${filter}"`),

@@ -13,7 +13,7 @@ export const mistakesSuite: Suite = {
   name: 'mistakes',
   scope: 'full',
   minutes: 35,
-  about: 'what readers do wrong gives a message, and the table "What can go wrong" has the cure',
+  about: 'what readers do wrong gives a message, and the table "What can go wrong" has the fix',
   matches: filter => MISTAKES.some(isAsked(filter)),
   run: inBookLab('mistakes', (lab, { filter, signal }) => all(lab, MISTAKES.filter(isAsked(filter)), signal)),
 };

@@ -29,7 +29,7 @@ export const EDITION_SUITES: Suite[] = EDITIONS.map(edition => ({
   name: edition.name,
   scope: 'full',
   minutes: edition.minutes,
-  about: `a cluster of ${edition.commit} comes along with its data, by kfs upgrade`,
+  about: `a cluster of ${edition.commit} keeps its data through kfs upgrade`,
   matches: filter => edition.commit.includes(filter),
   run: async context =>
     isHere(edition)

@@ -82,7 +82,7 @@ export function readSettings(
   const findings = problems.map(one => ({
     ...one,
     rule: 'outline',
-    why: "the book can't be read like this",
+    why: "kfs can't read the book's outline",
   }));
   return { settings: read.data ?? NO_SETTINGS, source, findings };
 }

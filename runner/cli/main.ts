@@ -61,7 +61,7 @@ const NEEDS_ALL = 'complete';
 
 const EPILOGUE = `
 Exit codes:
-  0    all is well
+  0    success
   1    something failed, or the book or the plan has a mistake
   2    the command line is wrong
   3    the command couldn't begin

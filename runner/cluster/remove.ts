@@ -111,7 +111,7 @@ function textWithout(seen: string, file: string, before: Plan, names: string[]):
     throw new KfsError('usage', `the plan has no machine ${unknown}`, { next: `it has ${known.join(', ')}` });
   const [first] = subjectsOf(before, 'first');
   if (first !== undefined && names.includes(first))
-    throw new KfsError('refused', `${first} is the first machine, which looks after the others`, {
+    throw new KfsError('refused', `${first} is the first machine, from which the others are managed`, {
       next: 'replace it under the same name: write the new MAC address into the plan, and install the machine',
     });
   const edits = names.map(removeMachine => ({ removeMachine }));

@@ -30,7 +30,8 @@ export async function capture(
     channel.send(`capture ${id} ${seconds} ${env.length} ${text.length}\n`, env, text, 'go\n');
     return await collect(carrier, channel, signal ? AbortSignal.any([signal, overdue]) : overdue);
   } catch (error) {
-    if (error === overdue.reason) throw new KfsError('machine-unreachable', `${carrier.name} doesn't answer`);
+    if (error === overdue.reason)
+      throw new KfsError('machine-unreachable', `${carrier.name} doesn't respond`);
     throw error;
   } finally {
     channel.destroy();

@@ -158,7 +158,7 @@ export class SshCarrier implements Carrier {
       if (word === null) {
         throw explainSsh(
           this.#target,
-          master.closed ? master.complaint : `no answer in ${CONNECT_MS / 1000} s`,
+          master.closed ? master.complaint : `no response in ${CONNECT_MS / 1000} s`,
         );
       }
       if (word === 'need') master.send(...shipped.files.map(({ text }) => text));

@@ -58,14 +58,14 @@ test('while one machine has the turn, another is refused, and waits for it after
   const { fixture, touch, log } = await cluster(t, { 'step:slow': slow });
   void fixture.run('slow', 'n1');
   await fixture.event('run.shipped');
-  assert.match((await fixture.run('slow', 'n2')).reason, /take turns, and n1 is running `slow`/);
+  assert.match((await fixture.run('slow', 'n2')).reason, /one machine at a time, and n1 is running `slow`/);
   const second = (await fixture.reopen()).run('slow', 'n2');
   touch('go');
   assert.equal((await second).outcome, 'done');
   assert.deepEqual(log(), ['down n1', 'up n1', 'down n2', 'up n2']);
 });
 
-test('a first installation runs side by side, although a machine is unwell', async t => {
+test('a first installation runs side by side, although a machine is unhealthy', async t => {
   const meet = 'until test "$(wc -l <../../log)" = 3; do sleep 0.05; done';
   const { series, touch } = await cluster(t, {
     'step:start': logs('start', meet, { restarts: ['db'], installs: true }),
@@ -77,7 +77,7 @@ test('a first installation runs side by side, although a machine is unwell', asy
   );
 });
 
-test('no well machine restarts while another is unwell, and the unwell ones are repaired first', async t => {
+test('no well machine restarts while another is unhealthy, and the unwell ones are repaired first', async t => {
   const { fixture, series, touch, log } = await cluster(t, { 'step:restart': RESTART });
   await series();
   log();
@@ -85,7 +85,7 @@ test('no well machine restarts while another is unwell, and the unwell ones are 
   touch('sick-n3');
   const refused = await fixture.run('restart', 'n1', { mode: 'force' });
   assert.equal(refused.code, 'machine-unwell');
-  assert.match(refused.reason, /n2 is unwell \(db: exit status 1.*repair n2 first/);
+  assert.match(refused.reason, /n2 is unhealthy \(db: exit status 1.*repair n2 first/);
   assert.equal(
     (await fixture.run('restart', 'n1')).outcome,
     'proven',
@@ -101,16 +101,16 @@ test('a member that has lost its disk counts as unwell', async t => {
   await fixture.runner.forget(['n3']);
   assert.match(
     (await fixture.run('restart', 'n1', { mode: 'force' })).reason,
-    /n3 is unwell.*installed again/,
+    /n3 is unhealthy.*installed again/,
   );
 });
 
-test('a machine that is unwell after its turn ends the turn', async t => {
+test('a machine that is unhealthy after its turn ends the turn', async t => {
   const { series, log } = await cluster(t, {
     'step:break': logs('break', 'touch ../../sick-$KFS_MACHINE'),
     'gate:well': { on: 'all', turn: 'db', text: WELL },
   });
-  assert.match((await series())[0]!.reason, /the step ran, but n1 is unwell/);
+  assert.match((await series())[0]!.reason, /the step ran, but n1 is unhealthy/);
   assert.deepEqual(log(), ['break n1']);
 });
 

@@ -63,7 +63,7 @@ export function claimTurn(core: Core, step: Step, subject: string): () => void {
   if (holder)
     throw new KfsError(
       'machine-locked',
-      `the machines take turns, and ${holder.subject} is running \`${holder.step}\``,
+      `this step runs on one machine at a time, and ${holder.subject} is running \`${holder.step}\``,
       {
         next: 'run the step when that one has ended',
       },

@@ -31,7 +31,7 @@ export function checkHost(endpoint: Endpoint, headers: IncomingHttpHeaders): Den
   return {
     status: 421,
     reason: 'host-foreign',
-    message: `This runner answers only at 127.0.0.1:${endpoint.port}.`,
+    message: `This runner responds only at 127.0.0.1:${endpoint.port}.`,
   };
 }
 

@@ -34,7 +34,7 @@ export function machineBox(machine: MachineHealth, look: Look & { isOpen: boolea
     !look.isTile && node && pods(node.pods, !node.ready || state === 'silent' || look.isOld('kubernetes')),
     !look.isTile &&
       heardAt !== undefined &&
-      h('p', { class: 'cluster-heard' }, `Last answer ${age(look.now - heardAt)}`),
+      h('p', { class: 'cluster-heard' }, `Last response ${age(look.now - heardAt)}`),
     !look.isTile && h('p', { class: 'cluster-versions' }, versionsOf(machine)),
   );
   const badge = hasApiAddress && h('span', { class: 'cluster-api' }, 'API', h('span', {}, ` ${look.api}`));
@@ -58,10 +58,10 @@ function conditionOf({ state, joining, lab, status }: MachineHealth): {
   if (state === 'asking') return { words: 'asking', tone: 'plain' };
   if (state === 'answers')
     return status?.rows.some(({ ok }) => !ok)
-      ? { words: 'unwell', tone: 'bad' }
-      : { words: 'answers', tone: 'good' };
+      ? { words: 'unhealthy', tone: 'bad' }
+      : { words: 'up', tone: 'good' };
   if (lab && lab.power !== 'on') return { words: lab.power, tone: 'bad' };
-  return { words: lab?.cable === 'out' ? 'cable out' : 'no answer', tone: 'bad' };
+  return { words: lab?.cable === 'out' ? 'cable out' : 'unreachable', tone: 'bad' };
 }
 
 /** The two buttons of a lab machine. A machine that isn't installed is left to the step that installs it. */

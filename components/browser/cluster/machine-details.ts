@@ -10,7 +10,7 @@ export function machineDetails(machine: MachineHealth, look: Look): HTMLElement 
     Address: address,
     Roles: roles.join(', '),
     Versions: versionsOf(machine),
-    'Last answer': heardAt !== undefined && age(look.now - heardAt),
+    'Last response': heardAt !== undefined && age(look.now - heardAt),
     'Ceph’s monitor': ceph?.monitor,
     'Ceph’s disks': ceph?.disks.map(disk => `${disk.name} is ${disk.up ? 'up' : 'down'}`).join(', '),
     Node: node?.status,

@@ -36,7 +36,7 @@ export function changesPanel({ changes, machines }: Health, clock: (at: number) 
     );
   const canFail = machines.filter(({ lab, state }) => lab && state === 'answers').length > 2;
   const hint = canFail
-    ? 'Nothing yet. When a machine fails, watch the API’s address, etcd’s leader, and the pods.'
+    ? 'Nothing yet. When a machine fails, watch the virtual IP, etcd’s leader, and the pods.'
     : 'Nothing yet.';
   const list =
     items.length > 0
@@ -66,7 +66,7 @@ export function partsPanel({ parts }: Health, base: string, now: number): HTMLEl
       ),
       state === 'later' && h('p', {}, 'Comes with ', link(chapter.title), '.'),
       ...lines.map(line => h('p', {}, line)),
-      asOf !== undefined && h('p', { class: 'cluster-heard' }, `The last answer came ${age(now - asOf)}.`),
+      asOf !== undefined && h('p', { class: 'cluster-heard' }, `The last response came ${age(now - asOf)}.`),
     );
   };
   return panel('parts', 'Parts', h('ul', {}, ...[...built, ...later].map(item)));

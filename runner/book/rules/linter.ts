@@ -30,7 +30,7 @@ export function programsInside(step: StepText, language: InnerProgram['language'
       const text = header + program.text;
       return {
         text,
-        name: `a program inside ${step.isCheck ? 'the check of ' : ''}\`${step.step.id}\``,
+        name: `a script inside ${step.isCheck ? 'the check of ' : ''}\`${step.step.id}\``,
         placeOf(line, column) {
           const above = text.split('\n').slice(0, line - 1);
           const offset = above.reduce((sum, each) => sum + each.length + 1, column - 1) - header.length;

@@ -20,9 +20,9 @@ test('pyflakes: mistakes at their place in the page, however the program is give
   assert.deepEqual(
     sortFindings(findings).map(({ place, what, why }) => `${place.line}:${place.column} ${what}: ${why}`),
     [
-      "4:7 a mistake in a program inside `file`: undefined name 'lost'",
-      "15:8 a mistake in a program inside `fed`: expected ':'",
-      "25:13 a mistake in a program inside `quoted`: 'os' imported but unused",
+      "4:7 a mistake in a script inside `file`: undefined name 'lost'",
+      "15:8 a mistake in a script inside `fed`: expected ':'",
+      "25:13 a mistake in a script inside `quoted`: 'os' imported but unused",
     ],
   );
 });

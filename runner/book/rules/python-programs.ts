@@ -5,7 +5,7 @@ import type { Finding } from '../finding.ts';
 import { type Linted, programsInside, runOn } from './linter.ts';
 import type { StepText } from './rule.ts';
 
-export const PYFLAKES_MISSING = `pyflakes3 isn't installed, so the Python programs weren't checked (to install it: ${installLine([{ package: 'pyflakes3' }])})`;
+export const PYFLAKES_MISSING = `pyflakes3 isn't installed, so the Python scripts weren't checked (to install it: ${installLine([{ package: 'pyflakes3' }])})`;
 
 /** `pyflakes`: the program to call; tests name another. */
 export async function pythonPrograms(texts: readonly StepText[], pyflakes = 'pyflakes3'): Promise<Linted> {
@@ -24,7 +24,7 @@ export async function pythonPrograms(texts: readonly StepText[], pyflakes = 'pyf
         rule: 'pyflakes',
         what: `a mistake in ${source.name}`,
         why: message,
-        mend: 'correct the Python program',
+        mend: 'fix the Python script',
       },
     ];
   });

@@ -13,7 +13,13 @@ export function referenceFindings({ settings, source }: Outline, book: Manifest)
   const report = (path: PlanPath, what: string, mend: string) => {
     const rule = ['hooks', 'procedures', 'included'].includes(String(path[0])) ? 'hooks' : 'outline';
     const place = placeOf(source, path);
-    findings.push({ place, rule, what: `\`${formatPath(path)}\` ${what}`, why: "it wouldn't work", mend });
+    findings.push({
+      place,
+      rule,
+      what: `\`${formatPath(path)}\` ${what}`,
+      why: "the entry wouldn't do what it says",
+      mend,
+    });
   };
   const steps = book.steps.map(({ id }) => id);
   const known = {

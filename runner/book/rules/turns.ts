@@ -40,7 +40,7 @@ function outsideTurn(step: Step, shared: string[]): Finding[] {
       place: step.place,
       rule: 'turn',
       what: `\`${step.id}\` interrupts ${service} outside a turn`,
-      why: 'it could do so on all machines at once, or while another machine is unwell',
+      why: 'it could do so on all machines at once, or while another machine is unhealthy',
       mend: 'add `inturn`, and `installs` if its first run interrupts nothing',
     },
   ];

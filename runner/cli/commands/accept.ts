@@ -12,8 +12,8 @@ import { select } from './status.ts';
 const HELP = `
 A finished step becomes stale when its text or a value that it uses changes, or
 when a step that it depends on runs again. If the change doesn't matter on your
-machine, accept the step: it counts as done with the new text. This is the right
-choice above all if running the step again would destroy something.
+machine, accept the step: it counts as done with the new text. This matters most
+when running the step again would destroy something.
 
 The exit code is 0 if the command accepted a step, and 1 if no step was stale.
 

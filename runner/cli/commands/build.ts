@@ -39,7 +39,7 @@ export function register(cli: Command): void {
         "write a PDF instead of the site (default: named after the book's title, in the current directory)",
       ).conflicts(['base', 'out', 'withPdf', 'withSoftware']),
     )
-    .addOption(new Option('--paper <size>', 'paper of the PDF').choices(['a4', 'letter']).default('a4'))
+    .addOption(new Option('--paper <size>', 'paper size of the PDF').choices(['a4', 'letter']).default('a4'))
     .option('--quiet', 'print only errors', false)
     .addHelpText('after', HELP)
     .action(async (flags: Flags, command: Command) => {
@@ -89,7 +89,7 @@ async function write(
   await publishSite({ book, base, out, pdf: withPdf, files, signal, log });
   if (withSoftware)
     log?.(
-      "commit content/published.SHA256SUMS, and name the site's directory releases in content/book.yaml\n",
+      "commit content/published.SHA256SUMS, and set `releases` in content/book.yaml to the URL of the site's directory releases\n",
     );
   return { out: resolve(out), base };
 }

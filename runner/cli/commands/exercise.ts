@@ -33,7 +33,7 @@ export function register(cli: Command): void {
       .action(async function (this: Command, exercise: string) {
         await act(globals(this), await named(globals(this), exercise), this.processedArgs);
       });
-  verb('break', 'cause the fault, and show its symptom', (context, { name, task, fault }) =>
+  verb('break', 'break the cluster, and show the symptom', (context, { name, task, fault }) =>
     run(
       context,
       fault,

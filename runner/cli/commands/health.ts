@@ -13,12 +13,12 @@ import { reportFile } from '../terminal/report-file.ts';
 import { Screen } from '../terminal/screen.ts';
 
 const HELP = `
-Runs kfs-status on every machine, and asks etcd, Ceph, and the API for the
+Runs kfs-status on every machine, and queries etcd, Ceph, and the API for the
 details. It changes nothing, and also works while steps are running.
 
-The exit code is 0 if every installed machine answers and passes the tests of
+The exit code is 0 if every installed machine responds and passes the tests of
 kfs-status, and 1 otherwise. Warnings don't change it. After Ctrl-C, --watch
-and --record exit with the code of the last moment.
+and --record exit with the code for the last state.
 
   kfs health                      show the cluster
   kfs health --watch              then print each change as it happens
@@ -35,9 +35,9 @@ interface Flags {
 export function register(cli: Command): void {
   cli
     .command('health')
-    .description('show whether the cluster is well, and what to do if not')
+    .description('show whether the cluster is healthy, and what to do if it isn't')
     .option('--verbose', 'also show versions, pods, and every test of kfs-status')
-    .option('--watch', 'go on until Ctrl-C, and print each change (with --json, one on each line)')
+    .option('--watch', 'keep running until Ctrl-C, and print each change (with --json, one per line)')
     .option('--record <file>', 'like --watch, and write a recording that the page Cluster can play')
     .addHelpText('after', HELP)
     .action(async (flags: Flags, command: Command) => {
@@ -65,7 +65,7 @@ async function settled(watch: ClusterWatch, signal: AbortSignal): Promise<Health
     while (!signal.aborted) {
       const health = watch.now();
       if (watch.isSettled(health)) return health;
-      screen.status(health.verdict === 'asking' ? health.headline : 'Asking the cluster…');
+      screen.status(health.verdict === 'asking' ? health.headline : 'Checking the cluster…');
       await delay(100);
     }
   } finally {
@@ -83,7 +83,7 @@ interface Following {
 /** Returns the last moment. */
 async function follow(watch: ClusterWatch, first: Health, { json, save, signal }: Following) {
   const recorder = save && new Recorder(first);
-  if (!json) process.stdout.write('\nWatching. Ctrl-C ends it.\n');
+  if (!json) process.stdout.write('\nWatching. Press Ctrl-C to stop.\n');
   let health = first;
   while (!signal.aborted) {
     await delay(LOOK_MS);

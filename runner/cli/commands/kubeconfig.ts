@@ -10,15 +10,15 @@ import { globals } from '../context.ts';
 import { printResult } from '../terminal/result.ts';
 
 const HELP = `
-The command never overwrites a file. For a lab, it also opens a port on loopback
-that leads to the API, now and whenever the lab is up. To use the file:
+The command never overwrites a file. For a lab, it also forwards a loopback
+port to the API, now and whenever the lab is up. To use the file:
 
   eval "$(kfs kubeconfig)"`;
 
 export function register(cli: Command): void {
   cli
     .command('kubeconfig')
-    .description('write a file with which kubectl, Helm, and k9s reach the cluster as its administrator')
+    .description("write an administrator's kubeconfig for kubectl, Helm, and k9s")
     .argument('[file]', 'where to write it (default: in the state directory)')
     .addHelpText('after', HELP)
     .action(async (named: string | undefined, _options, command: Command) => {

@@ -14,10 +14,11 @@ It checks:
   the format   ids, attributes, roles, needs, one check for each step and event
   the shell    bash -n, shellcheck, spaces and tabs, CR LF, exit and set, the
                plan's variables
-  the programs shellcheck and pyflakes3 for the programs inside steps
+  the scripts  shellcheck and pyflakes3 for the scripts inside steps
   the content  secrets that a step would print, files not written in the book's
                usual form, scripts that the page doesn't show
   the text     links, anchors, notes, headings, title and description
+  the outline  the keys of book.yaml, and the steps and pages that it names
 
 Exit codes:
   0    there are no problems

@@ -53,7 +53,7 @@ function registerMaking(pki: Command): void {
     'renew',
     'like init, and also replace certificates that have less than a third of their lifetime left (the keys stay)',
     true,
-  ).option('--all', 'also replace the other certificates, except those of authorities');
+  ).option('--all', 'also replace the other certificates, except those of certificate authorities');
 }
 
 interface MakeFlags {

@@ -36,7 +36,7 @@ machine is ready. Accept their files in the same way.`;
 export function register(cli: Command): void {
   const record = cli
     .command('record')
-    .description('manage the recorded run, which the pages show beside each step');
+    .description('manage the recorded run, which the pages show with each step');
   record
     .command('write')
     .description("write a record of each step's latest run, from the journal")
@@ -46,7 +46,7 @@ export function register(cli: Command): void {
     });
   record
     .command('accept')
-    .description('make a file the record that the pages show')
+    .description('merge a file into the record that the pages show')
     .argument('<file>', 'a record from `kfs run --record` or `kfs record write`')
     .addHelpText('after', HELP)
     .action(async (file: string, _flags: unknown, command: Command) => {

@@ -5,17 +5,17 @@ import { type ProcedureFlags, runCommand, withProcedureOptions } from '../proced
 
 const HELP = `
 The keys stay. The command also works after the certificates have expired. With
-one machine, the API is away for some seconds, and the pods keep running.`;
+one machine, the API is down for a few seconds, and the pods keep running.`;
 
 export function register(cli: Command): void {
   withProcedureOptions(cli.command('renew'))
-    .description("renew the cluster's certificates, and restart the programs that use them")
+    .description("renew the cluster's certificates, and restart the services that use them")
     .addHelpText('after', HELP)
     .action((flags: ProcedureFlags, command: Command) =>
       runCommand(globals(command), flags, {
         name: 'renew',
         what: 'the renewal',
-        done: 'all programs use new certificates. To see their dates: kfs pki show',
+        done: 'all services use new certificates. To see when they expire: kfs pki show',
       }),
     );
 }

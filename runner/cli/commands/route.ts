@@ -27,7 +27,7 @@ export function register(cli: Command): void {
         route =>
           `${route.name}${route === chosen ? ' (your route)' : ''}: ${routeTime(route)}\n  ${route.about}`,
       );
-      const next = chosen ? 'To go on: kfs run' : 'To choose one: kfs route NAME';
+      const next = chosen ? 'To continue: kfs run' : 'To choose one: kfs route NAME';
       const text = routes.length > 0 ? [...lines, '', next].join('\n') : 'This book has no routes.';
       printResult(context, { chosen: chosen?.name ?? null, routes }, text);
     });

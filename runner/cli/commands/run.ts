@@ -52,7 +52,7 @@ On real machines, drills run only if you name them or their page, or add
 In the lab, the command saves each chapter's end. If you start again with empty
 disks, it restores the last end that is still up to date.
 
-  kfs run --route see-it-work    build a cluster in the lab, until a pod answers
+  kfs run --route see-it-work    build a cluster in the lab, up to its first pod
   kfs run --lab                  run the whole book in the lab
   kfs run one-machine/etcd       run a chapter with all its pages
   kfs run --to etcd-start        run everything from the first page to this step

@@ -9,7 +9,7 @@ import { registerTools } from './software/tools.ts';
 export function register(cli: Command): void {
   const software = cli
     .command('software')
-    .description("build the cluster's programs from source, and verify them");
+    .description("build the cluster's binaries from source, and verify them");
   registerBuild(software);
   registerNews(software);
   registerTools(software);

@@ -10,7 +10,7 @@ export function register(cli: Command): void {
     .description(
       'Serve the book on this computer only. Each step has a button that runs it.\n\n' +
         'The printed URL contains a token, which changes with each start. Without the\n' +
-        'token, nobody can run anything. Ctrl-C ends the runner. Steps that are running\n' +
+        'token, nobody can run anything. Ctrl-C stops the runner. Steps that are running\n' +
         'continue, and the next start finds them.\n\n' +
         'If you have no plan, the runner prepares a lab with one machine in the\n' +
         'background. When the lab is ready, the runner writes its plan, unless you have\n' +

@@ -14,14 +14,14 @@ import { assertMachines } from '../machine-words.ts';
 
 const HELP = `
 Name step ids, pages, chapters (one-machine/etcd), or parts. Without a name, the
-command ends all running steps.
+command stops all running steps.
 
-  kfs stop                          end all running steps
-  kfs stop etcd-start               end this step on all machines
-  kfs stop node-kubelet --on n2     end it on n2 only
+  kfs stop                          stop all running steps
+  kfs stop etcd-start               stop this step on all machines
+  kfs stop node-kubelet --on n2     stop it on n2 only
   kfs stop --force                  kill all running steps at once
 
-A step gets SIGTERM and has five seconds to tidy up. Then the runner kills what
+A step gets SIGTERM and has five seconds to clean up. Then the runner kills what
 is left of the step, with everything that the step has started. You can run the
 step again.
 
@@ -55,10 +55,10 @@ interface Stopped extends Omit<LeftRun, 'onHost' | 'page' | 'chapter'> {
 export function register(cli: Command): void {
   cli
     .command('stop')
-    .description('end steps that still run after you left `kfs run`')
+    .description('stop steps that are still running after you left `kfs run`')
     .argument('[what...]', 'steps, pages, chapters, or parts (default: all running steps)')
     .option('--on <machine>', 'only on this machine (or workstation), repeatable', collect)
-    .option('--force', 'kill the steps at once, without time to tidy up')
+    .option('--force', 'kill the steps at once, without time to clean up')
     .addHelpText('after', HELP)
     .action(async (what: string[], flags: { on?: string[]; force?: boolean }, command: Command) => {
       process.exitCode = await stop(what, flags, globals(command));

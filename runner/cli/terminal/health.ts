@@ -8,7 +8,7 @@ const BAD = () => paint('red', '✘');
 const WARN = () => paint('yellow', '!');
 const NONE = () => paint('dim', '·');
 
-const STATES = { answers: 'answers', silent: 'no answer', asking: 'asking', planned: 'not installed' };
+const STATES = { answers: 'up', silent: 'unreachable', asking: 'checking', planned: 'not installed' };
 
 export function healthText(health: Health, verbose: boolean): string {
   const { verdict, headline, machines, parts, faults, warnings, at } = health;
@@ -82,7 +82,7 @@ function details({ name, versions, status, node }: MachineHealth): string[] {
 function partLines({ title, state, lines, chapter, asOf }: Part, width: number, now: number): string[] {
   if (state === 'later') return [paint('dim', `· ${title.padEnd(width)}  comes with “${chapter.title}”`)];
   const sign = { ok: GOOD(), attention: WARN(), asking: NONE() }[state];
-  const age = asOf === undefined ? [] : [paint('dim', `The last answer came ${duration(now - asOf)} ago.`)];
+  const age = asOf === undefined ? [] : [paint('dim', `The last response came ${duration(now - asOf)} ago.`)];
   return [...lines, ...age].map((line, at) =>
     at === 0 ? `${sign} ${title.padEnd(width)}  ${line}` : `${' '.repeat(width + 4)}${line}`,
   );

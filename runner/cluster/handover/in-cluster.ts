@@ -49,9 +49,9 @@ export async function anyControl(paths: StatePaths): Promise<Remote> {
   }
   throw new KfsError(
     'machine-unreachable',
-    `none of ${names.join(', ')} answers with its shared file system`,
+    `none of ${names.join(', ')} is reachable and has the shared file system mounted`,
     {
-      next: 'switch them on and try again some minutes later; if they have never had it, run the steps of the page about the shared file system',
+      next: 'switch them on and try again in a few minutes; if they have never had it, run the steps of the page about the shared file system',
     },
   );
 }
@@ -88,7 +88,7 @@ export async function tryToStopServices(paths: StatePaths): Promise<void> {
 export async function untilServed(paths: StatePaths): Promise<void> {
   for (const limit = Date.now() + SERVED_MS; Date.now() < limit; await sleep(LOOK_MS))
     if ((await atAll(paths, SERVED)).some(({ status }) => status === 'fulfilled')) return;
-  throw new KfsError('refused', "the cluster has your plan, but it doesn't answer new machines yet", {
-    next: "look at the log on the machine with the API's address: sudo journalctl --unit='kfs-away@*'",
+  throw new KfsError('refused', "the cluster has your plan, but it doesn't respond to new machines yet", {
+    next: "look at the log on the machine with the virtual IP: sudo journalctl --unit='kfs-away@*'",
   });
 }

@@ -89,9 +89,9 @@ export async function takeBack(paths: StatePaths, tell: Tell): Promise<void> {
   await asOnlyWriter(paths, async () => {
     const since = handedOverSince(paths.journal);
     if (since === undefined) return collectLeftovers(await ClusterCopy.connect(paths), paths, tell);
-    tell(`asking the cluster (if Ceph is down, press Ctrl-C and run ${WITHOUT_CLUSTER})`);
+    tell(`contacting the cluster (if Ceph is down, press Ctrl-C and run ${WITHOUT_CLUSTER})`);
     const cluster = await receiveState(paths, since, tell).catch(error => {
-      const wayOut = `go on with the copy that is here: ${WITHOUT_CLUSTER}`;
+      const wayOut = `continue with the local copy: ${WITHOUT_CLUSTER}`;
       throw withAdvice(error, next => (next ? `${next}. Or ${wayOut}` : wayOut));
     });
     await cluster.remove().catch(error => {

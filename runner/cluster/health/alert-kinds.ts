@@ -23,24 +23,36 @@ const [urgent, patient] = [kind(false), kind(true)];
 /** By the name of the test. */
 export const ALERT_KINDS = new Map<string, AlertKind>(
   Object.entries({
-    machine: urgent('A machine is off, frozen, or without its network.', 'kfs health', PAGES.alerts),
+    machine: urgent(
+      'A machine is off, frozen, or disconnected from the network.',
+      'kfs health',
+      PAGES.alerts,
+    ),
     units: patient('A service has failed.', 'systemctl --failed', PAGES.status),
     disks: urgent('A partition is nearly full.', 'df --local --human-readable', PAGES.snapshots),
-    time: patient('The clock follows no time server.', 'chronyc sources', PAGES.base),
-    names: urgent("The machine doesn't know the cluster's names.", 'cat /etc/hosts', PAGES.base),
+    time: patient("The clock isn't synchronized with a time server.", 'chronyc sources', PAGES.base),
+    names: urgent("The machine can't resolve the cluster's names.", 'cat /etc/hosts', PAGES.base),
     firewall: urgent("The firewall isn't loaded.", 'systemctl status nftables', PAGES.firewall),
-    certificates: patient('A certificate ends soon. Act at once if it has ended.', 'kfs renew', PAGES.renew),
-    etcd: urgent("A member of etcd doesn't work, or has no majority.", log('etcd'), PAGES.etcd),
+    certificates: patient(
+      'A certificate expires soon. Act at once if it has expired.',
+      'kfs renew',
+      PAGES.renew,
+    ),
+    etcd: urgent('An etcd member is unhealthy, or has lost quorum.', log('etcd'), PAGES.etcd),
     snapshots: patient('etcd has no recent snapshot.', log('etcd-snapshot'), PAGES.snapshots),
     containerd: urgent("The machine can't start containers.", log('containerd'), PAGES.containers),
     registry: urgent("The machine's registry serves no images.", log('registry'), PAGES.registry),
-    ceph: urgent('Ceph lacks a daemon or a copy, or is filling up.', 'sudo ceph health detail', PAGES.ceph),
+    ceph: urgent(
+      'Ceph is missing a daemon or a replica, or is filling up.',
+      'sudo ceph health detail',
+      PAGES.ceph,
+    ),
     control: urgent(
-      "The API server, the controllers, or the scheduler don't work.",
+      'The API server, the controller manager, or the scheduler is unhealthy.',
       log('kube-apiserver', 'kube-controller-manager', 'kube-scheduler'),
       PAGES.control,
     ),
-    node: urgent("The kubelet or kube-proxy doesn't work.", log('kubelet', 'kube-proxy'), PAGES.kubelet),
+    node: urgent('The kubelet or kube-proxy is unhealthy.', log('kubelet', 'kube-proxy'), PAGES.kubelet),
     routes: urgent("The node may not reach other nodes' pods.", log('pod-routes'), PAGES.routes),
     approver: patient("Nodes can't get new certificates.", log('node-approver'), PAGES.approver),
     images: urgent(
@@ -53,21 +65,21 @@ export const ALERT_KINDS = new Map<string, AlertKind>(
       'sudo df --type=ext4 --human-readable',
       PAGES.volumes,
     ),
-    claimed: patient('Your claims promise more space than Ceph has.', 'sudo ceph df', PAGES.volumes),
+    claimed: patient('Your PVCs request more space than Ceph has.', 'sudo ceph df', PAGES.volumes),
     backup: patient('The last backup has failed, or is old or damaged.', log('kfs-backup'), PAGES.backups),
-    unsaved: patient("A claim isn't in the backup.", 'kfs backup claims', PAGES.backups),
+    unsaved: patient("A PVC isn't in the backup.", 'kfs backup claims', PAGES.backups),
     pods: patient(
       "A pod crashes or isn't ready, so its application may be down.",
       'kubectl get pods --all-namespaces',
       PAGES.alerts,
     ),
-    quotas: patient('A shared claim is nearly full.', 'kubectl get pvc --all-namespaces', PAGES.alerts),
+    quotas: patient('A shared volume is nearly full.', 'kubectl get pvc --all-namespaces', PAGES.alerts),
     card: patient(
-      'The network card has hung. If that repeats, add another card.',
+      'The network interface has hung. If that happens again, add another network card.',
       'sudo journalctl -e -p warning _TRANSPORT=kernel',
       PAGES.smart,
     ),
-    smart: urgent('A disk expects to fail.', 'sudo smartctl --scan', PAGES.smart),
+    smart: urgent('SMART predicts that a disk will fail.', 'sudo smartctl --scan', PAGES.smart),
   }),
 );
 

@@ -34,5 +34,5 @@ test('if no machine answers, the failure names the last one', async () => {
     { candidates: () => ['n1', 'n2'], ask: () => new Promise(() => {}), limitMs: 0 },
     signal,
   );
-  await assert.rejects(any(), /n2: no answer in time/);
+  await assert.rejects(any(), /n2: no response in time/);
 });

@@ -14,7 +14,7 @@ export interface AnyMachine<T> {
 export function askingAny<T>(question: AnyMachine<T>, signal: AbortSignal): () => Promise<T> {
   let last: string | undefined;
   return async () => {
-    let failure: unknown = new Error('no machine answers');
+    let failure: unknown = new Error('no machine responds');
     for (const name of question.candidates().sort((a, b) => Number(b === last) - Number(a === last))) {
       try {
         const answer = await askOne(question, name, signal);
@@ -37,7 +37,7 @@ async function askOne<T>(question: AnyMachine<T>, name: string, outer: AbortSign
     const end = performance.now() + question.limitMs;
     while (performance.now() < end && question.candidates().includes(name))
       await delay(LOOK_MS, 0, { signal });
-    throw new Error('no answer in time');
+    throw new Error('no response in time');
   };
   try {
     return await Promise.race([giveUp(), question.ask(name, signal)]);

@@ -42,7 +42,7 @@ export async function getTable(machine: Machine, paths: StatePaths, path: string
     const request = get({ ...options, createConnection: () => socket }).on('error', () => {});
     const [response] = (await once(request, 'response').catch(explain)) as [IncomingMessage];
     if (response.statusCode !== 200)
-      throw new Error(`the API server answers ${response.statusCode} ${response.statusMessage}`);
+      throw new Error(`the API server returns ${response.statusCode} ${response.statusMessage}`);
     const isCompressed = response.headers['content-encoding'] === 'gzip';
     return await (isCompressed ? pipeline(response, createGunzip(), json) : json(response));
   } finally {

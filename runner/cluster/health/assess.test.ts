@@ -20,7 +20,7 @@ for (const count of [1, 3, 50]) {
     assert.equal(health.verdict, 'well');
     assert.deepEqual([...health.faults, ...health.warnings], []);
     assert.deepEqual(new Set(health.parts.map(({ state }) => state)), new Set(['ok']));
-    assert.equal(part(health, 'address').lines[0], 'n1 has the address 10.77.0.10.');
+    assert.equal(part(health, 'address').lines[0], 'n1 has the virtual IP 10.77.0.10.');
     assert.equal(part(health, 'etcd').lines[1], 'n1 is the leader.');
   });
 }
@@ -29,12 +29,12 @@ test('a machine without an answer for eight seconds is a fault, and no longer ha
   const seen = wellCluster();
   silence(seen, 'n1');
   const health = assess(seen);
-  assert.equal(health.headline, 'n1 doesn’t answer.');
+  assert.equal(health.headline, 'n1 doesn’t respond.');
   assert.equal(health.machines[0]!.heardAt, NOW - 8500);
   assert.equal(health.machines[0]!.hasApiAddress, undefined);
   assert.deepEqual(part(health, 'etcd').lines, [
     'No leader is known.',
-    '2 of 3 members answer, and a write needs 2.',
+    '2 of 3 members up, and a write needs 2.',
   ]);
   assert.deepEqual(health.warnings, []);
 });
@@ -77,7 +77,7 @@ test('what kfs-status said before a machine came back counts neither for it nor 
   const seen = wellCluster();
   fail(seen, 'n2', 'etcd');
   seen.machines.get('n2')!.backAt = NOW - 1500;
-  assert.partialDeepStrictEqual(assess(seen), { verdict: 'asking', headline: 'Asking n2…' });
+  assert.partialDeepStrictEqual(assess(seen), { verdict: 'asking', headline: 'Checking n2…' });
 });
 
 test('details warn, and only kfs-status decides', () => {
@@ -91,7 +91,7 @@ test('details warn, and only kfs-status decides', () => {
   assert.deepEqual(
     health.warnings.map(({ text }) => text),
     [
-      'n1 and n3 have the address 10.77.0.10',
+      'n1 and n3 have the virtual IP 10.77.0.10',
       'The node n2 is NotReady',
       '1 certificate is due for renewal',
       'The backup lacks your newest keys or certificates',
@@ -105,7 +105,7 @@ test('with the API down, its last answer stays with its age, and the other parts
   const health = assess(seen);
   assert.partialDeepStrictEqual(part(health, 'kubernetes'), { state: 'attention', asOf: NOW - 9000 });
   assert.deepEqual(part(health, 'kubernetes').lines.slice(0, 2), [
-    'No API server answers.',
+    'No API server responds.',
     '3 of 3 nodes ready.',
   ]);
   assert.equal(part(health, 'ceph').state, 'ok');
@@ -116,12 +116,12 @@ test('a part appears with its step or with its first sign of life, and is no tro
   seen.machines.set('n1', { since: 0, pulse: fresh(parsePulse('')), status: fresh(null) });
   const later = () => assess(seen).parts.flatMap(({ id, state }) => (state === 'later' ? [id] : []));
   assert.deepEqual(later(), ['etcd', 'address', 'ceph', 'kubernetes']);
-  assert.partialDeepStrictEqual(assess(seen), { verdict: 'well', headline: 'n1 answers.' });
+  assert.partialDeepStrictEqual(assess(seen), { verdict: 'well', headline: 'n1 is up.' });
   assert.deepEqual(assess(seen).warnings, []);
   seen.machines.get('n1')!.pulse = fresh(parsePulse('etcd_enabled\n'));
   seen.workstation.built.add('ceph-monitor');
   assert.deepEqual(later(), ['address', 'kubernetes']);
-  assert.deepEqual(part(assess(seen), 'ceph').lines, ['No monitor answers.']);
+  assert.deepEqual(part(assess(seen), 'ceph').lines, ['No monitor responds.']);
 });
 
 test('a machine that is only planned, or still joins, is no fault', () => {
@@ -144,7 +144,7 @@ test('without a journal, a dead machine is still missed if the cluster knows it'
   const seen = wellCluster();
   seen.workstation.installed.clear();
   seen.machines.set('n3', { since: 0, pulse: { problem: new Error('no route') }, status: {} });
-  assert.equal(assess(seen).headline, 'n3 doesn’t answer.');
+  assert.equal(assess(seen).headline, 'n3 doesn’t respond.');
 });
 
 test('the last backups are the newest snapshot of any machine, and the backup of the keys', () => {
@@ -152,7 +152,7 @@ test('the last backups are the newest snapshot of any machine, and the backup of
   const row = seen.machines.get('n2')!.status.value!.find(({ name }) => name === 'snapshots')!;
   row.text = 'newest: etcd-20270101T090000Z.db';
   assert.deepEqual(part(assess(seen), 'backups').lines, [
-    'Last snapshot of etcd: 3 hours ago.',
+    'Last etcd snapshot: 3 hours ago.',
     'Last backup of the keys: 60 minutes ago.',
   ]);
 });

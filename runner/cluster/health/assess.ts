@@ -41,16 +41,16 @@ function verdictOf(
     const silent = members.filter(({ state }) => state === 'silent');
     const tests = faults.length - silent.length;
     const sentences = [
-      silent.length > 0 && `${names(silent)} ${silent.length === 1 ? 'doesn’t' : 'don’t'} answer.`,
+      silent.length > 0 && `${names(silent)} ${silent.length === 1 ? 'doesn’t' : 'don’t'} respond.`,
       tests > 0 && `${count(tests, 'test fails', 'tests fail')}.`,
     ];
     return { verdict: 'unwell', headline: sentences.filter(Boolean).join(' ') };
   }
   const waiting = awaited(seen, members);
-  if (waiting.length > 0) return { verdict: 'asking', headline: `Asking ${names(waiting)}…` };
+  if (waiting.length > 0) return { verdict: 'asking', headline: `Checking ${names(waiting)}…` };
   if (members.length === 0) return { verdict: 'empty', headline: 'No machine is installed yet.' };
   const [who, verb] =
-    members.length === 1 ? [names(members), 'answers'] : [`All ${members.length} machines`, 'answer'];
+    members.length === 1 ? [names(members), 'is up'] : [`All ${members.length} machines`, 'are up'];
   const tests = members.flatMap(({ status }) => status?.rows ?? []).length;
   const passed = tests > 0 ? `, and ${count(tests, 'test passes', 'tests pass')}` : '';
   return { verdict: 'well', headline: `${who} ${verb}${passed}.` };

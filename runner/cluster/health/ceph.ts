@@ -10,7 +10,7 @@ export const CEPH_LIMIT_MS = 15_000;
 const SCRIPT = `systemctl is-active --quiet "ceph-mon@$KFS_MACHINE.service" || { echo 'its monitor is not running'; exit 1; }
 printf '%s\\n' status 'osd tree' 'osd pool ls detail' 'mon dump' versions |
   sudo -n timeout 12 ceph --format=json 2> /dev/null |
-  jq --slurp --compact-output 'if length < 5 then "the monitors gave no answer\\n" | halt_error else {
+  jq --slurp --compact-output 'if length < 5 then "no response from the monitors\\n" | halt_error else {
     health: .[0].health.status,
     checks: [.[0].health.checks[] | select(.muted | not) | .summary.message],
     quorum: .[0].quorum_names,
@@ -59,7 +59,7 @@ export async function askCeph(machine: Machine, signal: AbortSignal): Promise<Ce
     CEPH_LIMIT_MS,
     signal,
   );
-  if (status !== 0) throw new Error(lastLine(output) || 'the monitors gave no answer');
+  if (status !== 0) throw new Error(lastLine(output) || 'no response from the monitors');
   const { tree, ...rest } = answer.parse(JSON.parse(output));
   const disks = tree
     .filter(({ type }) => type === 'osd')

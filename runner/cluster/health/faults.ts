@@ -1,4 +1,4 @@
-/** What makes a cluster unwell: a machine that doesn't answer, or a test of `kfs-status` that fails. */
+/** What makes a cluster unhealthy: a machine that doesn't respond, or a test of `kfs-status` that fails. */
 import { KfsError } from '../../../base/errors.ts';
 import { cureOfTest } from './cures.ts';
 import type { Finding, MachineHealth } from './model.ts';
@@ -41,11 +41,11 @@ function silence({ machines, plan }: Seen, { name, lab }: MachineHealth): Omit<F
   if (lab?.power === 'off') return found(`${name} is off`, `Switch it on: \`kfs lab power ${name} on\`.`);
   if (lab?.power === 'frozen') return found(`${name} is frozen`, `Thaw it: \`kfs lab power ${name} thaw\`.`);
   if (lab?.cable === 'out')
-    return found(`${name}’s cable is out`, `Plug it in: \`kfs lab cable ${name} in\`.`);
+    return found(`${name}’s cable is unplugged`, `Plug it in: \`kfs lab cable ${name} in\`.`);
   const problem = machines.get(name)?.pulse.problem;
   if (problem instanceof KfsError && problem.code !== 'machine-unreachable')
     return found(plain(problem.message), problem.next ?? `Log in to ${name} yourself.`);
-  const text = `${name} doesn’t answer`;
+  const text = `${name} doesn’t respond`;
   if (lab) return found(text, `If it’s starting, wait. Otherwise, see \`kfs lab console ${name}\`.`);
   if (plan.machines.find(machine => machine.name === name)?.power === 'lab')
     return found(text, 'Start the lab: `kfs lab up`.');

@@ -34,7 +34,7 @@ export const SUBJECTS: Subject[] = [
   subject('backups', 'Backups', 'Back up the keys', 'trust-backup', 'trust-backup'),
   subject('machines', 'Machines', 'The operating system', 'operating-system', INSTALL_STEP),
   subject('etcd', 'etcd', 'Bootstrap etcd', 'etcd', 'etcd-start'),
-  subject('address', 'The API’s address', 'Base services', 'base-services', 'base-api-address'),
+  subject('address', 'Virtual IP', 'Base services', 'base-services', 'base-api-address'),
   subject('ceph', 'Ceph', 'Ceph', 'ceph', 'ceph-monitor'),
   subject('kubernetes', 'Nodes and pods', 'Control plane', 'control-plane', 'control-kubeconfig'),
 ];

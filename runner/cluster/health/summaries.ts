@@ -25,7 +25,7 @@ const summary = (exists: boolean, isWell: boolean, lines: (string | false | unde
   state: isWell ? 'ok' : 'attention',
   lines: lines.filter(line => typeof line === 'string'),
 });
-const ASKING: Summary = { exists: false, state: 'asking', lines: ['Waiting for an answer.'] };
+const ASKING: Summary = { exists: false, state: 'asking', lines: ['Waiting for a response.'] };
 const names = (list: { name: string }[]) => listed(list.map(({ name }) => name));
 const inState = (list: MachineHealth[], ...states: MachineHealth['state'][]) =>
   list.filter(({ state }) => states.includes(state));
@@ -42,7 +42,7 @@ export const machines: Summarize = (seen, all) => {
   const untested = up.filter(({ status }) => !status).length === up.length && up.length > 0;
   const missing = missingReserves(seen, all);
   return summary(installed.length + joining.length > 0, up.length === installed.length, [
-    `${up.length} of ${count(installed.length, 'machine')} ${up.length === 1 ? 'answers' : 'answer'}.`,
+    `${up.length} of ${count(installed.length, 'machine')} up.`,
     joining.length > 0 && `Joining: ${names(joining)}.`,
     planned.length > 0 && `Not installed yet: ${names(planned)}.`,
     untested && 'No results of kfs-status yet.',
@@ -55,10 +55,10 @@ export const machines: Summarize = (seen, all) => {
 export const address: Summarize = ({ plan }, all) => {
   const holders = all.filter(({ hasApiAddress }) => hasApiAddress);
   if (holders.length === 0 && inState(having(all, 'control'), 'asking').length > 0) return ASKING;
-  const who = holders.length === 0 ? 'No machine that answers' : names(holders);
+  const who = holders.length === 0 ? 'No reachable machine' : names(holders);
   const isMoved = holders.some(({ address }) => address !== plan.api.address);
   return summary(isMoved, holders.length === 1, [
-    `${who} ${holders.length > 1 ? 'have' : 'has'} the address ${plan.api.address}.`,
+    `${who} ${holders.length > 1 ? 'have' : 'has'} the virtual IP ${plan.api.address}.`,
     `Clients know it as ${plan.api.name}.`,
   ]);
 };
@@ -71,7 +71,7 @@ export const etcd: Summarize = (_seen, all) => {
   const leaders = running.filter(({ etcd }) => etcd === 'leader');
   const needed = Math.floor(members.filter(({ etcd }) => etcd !== 'learner').length / 2) + 1;
   const isWhole = running.length === members.length && running.every(({ etcd }) => etcd !== 'no leader');
-  const headcount = `${running.length} of ${count(members.length, 'member')} ${running.length === 1 ? 'answers' : 'answer'}, and a write needs ${needed}.`;
+  const headcount = `${running.length} of ${count(members.length, 'member')} up, and a write needs ${needed}.`;
   const leader = leaders.length === 1 ? `${names(leaders)} is the leader.` : 'No leader is known.';
   return summary(
     members.some(({ etcd }) => etcd),
@@ -81,19 +81,19 @@ export const etcd: Summarize = (_seen, all) => {
 };
 
 export const ceph: Summarize = (seen, all) =>
-  ofReading(seen, seen.ceph, having(all, 'etcd'), 'No monitor answers.', value => {
+  ofReading(seen, seen.ceph, having(all, 'etcd'), 'No monitor responds.', value => {
     const { health, checks, disks, monitors, quorum, copies, groups, space, versions } = value;
     const up = disks.filter(disk => disk.up).length;
     const total = groups.reduce((sum, group) => sum + group.count, 0);
     const clean = groups.filter(isClean);
     const whole = clean.reduce((sum, group) => sum + group.count, 0);
     const kept =
-      copies.length === 1 ? count(copies[0]!, 'copy', 'copies') : `${copies[0]} to ${copies.at(-1)} copies`;
+      copies.length === 1 ? count(copies[0]!, 'replica') : `${copies[0]} to ${copies.at(-1)} replicas`;
     const unnoticed =
       health === 'HEALTH_OK' &&
       [...quorum, ...disks.map(disk => disk.machine)].find(name => isSilent(all, name));
     return summary(true, health === 'HEALTH_OK' && !unnoticed, [
-      unnoticed && `Ceph still counts on ${unnoticed}, which doesn’t answer.`,
+      unnoticed && `Ceph still counts on ${unnoticed}, which doesn’t respond.`,
       checks.length > 0 ? `${health}: ${checks.slice(0, 3).join('; ')}.` : `${health}.`,
       `${disks.length > 0 ? `${up} of ${count(disks.length, 'disk')} up` : 'No disk yet'}, ${quorum.length} of ${count(monitors.length, 'monitor')} in quorum.`,
       copies.length > 0 && `Pools keep ${kept}. ${whole} of ${count(total, 'placement group')} are clean.`,
@@ -103,14 +103,14 @@ export const ceph: Summarize = (seen, all) =>
   });
 
 export const kubernetes: Summarize = (seen, all) =>
-  ofReading(seen, seen.kubernetes, having(all, 'control'), 'No API server answers.', ({ nodes, pods }) => {
+  ofReading(seen, seen.kubernetes, having(all, 'control'), 'No API server responds.', ({ nodes, pods }) => {
     const ready = nodes.filter(node => node.ready && !isSilent(all, node.name)).map(({ name }) => name);
     const working = pods.filter(pod => pod.ready && ready.includes(pod.node ?? ''));
     const waiting = pods.filter(({ node }) => !node).length;
     return summary(true, ready.length === nodes.length && working.length === pods.length, [
       nodes.length > 0
         ? `${ready.length} of ${count(nodes.length, 'node')} ready.`
-        : 'The API answers, and there is no node yet.',
+        : 'The API is up, and there is no node yet.',
       pods.length > 0 && `${working.length} of ${count(pods.length, 'pod')} ready.`,
       waiting > 0 && `${count(waiting, 'pod waits', 'pods wait')} for a node.`,
     ]);
@@ -161,8 +161,8 @@ export const backups: Summarize = ({ now, workstation: { keysBackup, snapshotAt,
       last
         ? `Backup of the volumes: ${last.text}.`
         : !areVolumesSafe && 'No backup of your volumes is known. See the chapter Backups.',
-      newest !== undefined && `Last snapshot of etcd: ${longAgo(newest, now)}.`,
-      newest === undefined && rows.length > 0 && 'No recent snapshot of etcd.',
+      newest !== undefined && `Last etcd snapshot: ${longAgo(newest, now)}.`,
+      newest === undefined && rows.length > 0 && 'No recent etcd snapshot.',
       snapshotAt !== undefined && `The one on the workstation is from ${longAgo(snapshotAt, now)}.`,
       keysBackup ? `Last backup of the keys: ${longAgo(keysBackup.at, now)}.` : 'No backup of the keys.',
     ],

@@ -46,7 +46,7 @@ test('the timeline says once what has happened, and when', () => {
       .changes.map(({ at, text }) => `${(at - NOW) / 1000} ${text}`),
     [
       '1 n1’s cable is pulled',
-      '3 n2 has the API’s address',
+      '3 n2 has the virtual IP',
       '3 n3 is etcd’s leader',
       '4 Ceph marks osd.0 on n1 down',
       '4 The node n1 isn’t ready',
@@ -61,7 +61,7 @@ test('a machine that was silent and has kept its duties is only said to be back'
   const changes = [well, gone, { ...well, verdict: 'asking' as const }, well].map(one => timeline.add(one));
   assert.deepEqual(
     changes.at(-1)!.map(({ text }) => text),
-    ['n1’s cable is pulled', 'n1’s cable is plugged in', 'n1 answers', 'No fault is left'],
+    ['n1’s cable is pulled', 'n1’s cable is plugged in', 'n1 is up', 'The cluster is healthy again'],
   );
 });
 

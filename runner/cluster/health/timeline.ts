@@ -10,7 +10,7 @@ const either = (isGood: boolean, good: string, bad: string) =>
   isGood ? told('good', good) : told('bad', bad);
 
 const DUTIES: Record<string, (machine: MachineHealth) => boolean> = {
-  'has the API’s address': ({ hasApiAddress }) => hasApiAddress === true,
+  'has the virtual IP': ({ hasApiAddress }) => hasApiAddress === true,
   'is etcd’s leader': ({ etcd }) => etcd === 'leader',
 };
 
@@ -50,7 +50,7 @@ export class Timeline {
   #recovery({ verdict }: Health): Told[] {
     const isRecovered = this.#wasUnwell && verdict === 'well';
     if (verdict !== 'asking') this.#wasUnwell = verdict === 'unwell';
-    return isRecovered ? [told('good', 'No fault is left')] : [];
+    return isRecovered ? [told('good', 'The cluster is healthy again')] : [];
   }
 }
 
@@ -75,9 +75,9 @@ const reach: Compare = (was, { name, lab, state }) => {
   if (was.lab && lab && was.lab.cable !== lab.cable)
     changes.push(either(lab.cable === 'in', `${name}’s cable is plugged in`, `${name}’s cable is pulled`));
   if (was.state === 'answers' && state === 'silent' && changes.length === 0)
-    changes.push(told('bad', `${name} has stopped answering`));
+    changes.push(told('bad', `${name} has stopped responding`));
   if (['silent', 'planned'].includes(was.state) && state === 'answers')
-    changes.push(told('good', `${name} answers`));
+    changes.push(told('good', `${name} is up`));
   return changes;
 };
 
@@ -107,7 +107,7 @@ const storage: Compare = ({ ceph: was }, { name, ceph }) => {
   const monitor = `${name}’s monitor`;
   const isIn = ceph.monitor === 'in quorum';
   return [
-    either(isIn, `${monitor} is in Ceph’s quorum`, `Ceph’s quorum goes on without ${monitor}`),
+    either(isIn, `${monitor} is in Ceph’s quorum`, `Ceph’s quorum continues without ${monitor}`),
     ...disks,
   ];
 };

@@ -39,7 +39,7 @@ function warningOfScaleOut(seen: Seen, machines: MachineHealth[]): Finding[] {
   );
   const lacks = withoutKeepalived(seen, control);
   if (control.length < 3 || lacks.length === 0 || !seen.workstation.built.has(VOLUMES_STEP)) return [];
-  const text = `The API’s address can’t move to ${listed(lacks)}`;
+  const text = `The virtual IP can’t move to ${listed(lacks)}`;
   return [{ text, next: 'Run `kfs run --from scale-nodes --to scale-blocklist`.', cure: PAGES.address }];
 }
 
@@ -59,7 +59,7 @@ function warningsOfWorkstation({ workstation, workstationProblem, kubernetes }: 
     cure: PAGES.joining,
   }));
   if (kubernetes.problem) {
-    const text = `No API server answers (${plain(kubernetes.problem.message)})`;
+    const text = `No API server responds (${plain(kubernetes.problem.message)})`;
     warnings.push({
       text,
       next: 'On the workstation, run `kubectl get --raw /readyz`.',

@@ -48,7 +48,7 @@ export class Absent {
     const missed = cells.filter(({ subject }) => off.includes(subject));
     await this.#postponed.add(missed);
     for (const name of new Set(missed.map(({ subject }) => subject)))
-      this.#tell(`${name} doesn't answer. It will learn of the new machines when it's back.`);
+      this.#tell(`${name} doesn't respond. It will learn of the new machines when it's back.`);
     return off;
   }
 

@@ -210,7 +210,7 @@ async function joinedWithout(t: TestContext) {
 test('a machine that is off holds up no new one, and stays noted until it has caught up', async t => {
   const { said, erasable, waiting, look, fail, mend, log } = await joinedWithout(t);
   assert.deepEqual(said, [
-    "n1 doesn't answer. It will learn of the new machines when it's back.",
+    "n1 doesn't respond. It will learn of the new machines when it's back.",
     'n2 has joined the cluster',
   ]);
   assert.deepEqual(

@@ -113,7 +113,7 @@ export class Newcomers {
     const next = {
       failed: `The next try is in ${Math.round(pause / 1000)} s.`,
       stuck: "Waiting won't change that.",
-      stopped: 'To go on: kfs install join',
+      stopped: 'To continue: kfs install join',
     }[obstacle.kind];
     tell(`${names.join(', ')} couldn't ${goal} yet. ${next}\n  ${obstacleInWords(obstacle)}`);
   }

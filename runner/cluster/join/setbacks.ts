@@ -85,7 +85,7 @@ export class Setbacks {
 
 /** Continues a sentence that begins with the machine's name. */
 export function setbackInWords({ kind, cell, reason, since, retryAt }: Setback): string {
-  if (kind === 'stopped') return `is stopped since ${since}. To go on: kfs install join`;
+  if (kind === 'stopped') return `is stopped since ${since}. To continue: kfs install join`;
   const where = cell ? ` at ${cell.step} (${cell.subject})` : '';
   return `is stuck${where} since ${since}: ${reason}${kind === 'failed' ? `. The next try is at ${retryAt}` : ''}`;
 }

@@ -166,7 +166,7 @@ kfs_do() {
     return 0
   fi
   if [[ -n $kfs_reboots ]]; then
-    before=$(kfs_boot_id) || kfs_stop "$kfs_subject doesn't answer."
+    before=$(kfs_boot_id) || kfs_stop "$kfs_subject doesn't respond."
     kfs_mark "restarting $before"
   fi
   kfs_execute

@@ -23,8 +23,8 @@ export async function guardErase(
   const anyway = `to run the step anyway: \`kfs run ${step.id} --force --destroy ${subject}\``;
   if (wasSilent(looked)) {
     if (BEGUN.includes(settled) || (await isNew(core, subject))) return undefined;
-    const why = `${host} doesn't answer, so the runner can't check whether this step is needed, and the step destroys ${step.destroys}`;
-    const next = `run the step again when ${host} answers (${anyway})`;
+    const why = `${host} doesn't respond, so the runner can't check whether this step is needed, and the step destroys ${step.destroys}`;
+    const next = `run the step again when ${host} is reachable (${anyway})`;
     return { outcome: 'refused', reason: `${why}: ${next}`, code: 'machine-unreachable' };
   }
   if (settled !== 'done' && settled !== 'drifted') return undefined;

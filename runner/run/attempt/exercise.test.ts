@@ -40,7 +40,7 @@ test('an exercise begins once its part has started', async t => {
 test('an exercise breaks nothing in a part that stays unwell', async t => {
   assert.deepEqual(await breakHall(t, 'echo no bulb\nexit 1\n', 200), {
     outcome: 'refused',
-    reason: "this part isn't well now (exit status 1: no bulb): see `kfs health`",
+    reason: 'this part is already unhealthy (exit status 1: no bulb): see `kfs health`',
     broken: false,
   });
 });

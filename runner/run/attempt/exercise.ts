@@ -33,5 +33,7 @@ export async function exerciseRefusal(core: Core, active: ActiveRun): Promise<Ve
   // After a reboot, a machine answers long before its pods do.
   const well = await settle(core, active, core.step(own.solution).check!.text, { patient: false });
   if (!well) return refused('you stopped the step');
-  return well.holds ? undefined : refused(`this part isn't well now (${well.reason}): see \`kfs health\``);
+  return well.holds
+    ? undefined
+    : refused(`this part is already unhealthy (${well.reason}): see \`kfs health\``);
 }

@@ -1,4 +1,4 @@
-/** The first machine must not found a second cluster while the members of the first one are off. */
+/** The first machine must not bootstrap a second cluster while the members of the first one are off. */
 import assert from 'node:assert/strict';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -47,7 +47,7 @@ test('a replaced first machine founds nothing while a member is off, but may joi
   for (const mode of ['run', 'force'] as const) {
     const { outcome, reason } = await fixture.run('found', 'n1', { mode });
     assert.equal(outcome, 'refused');
-    assert.match(reason, /^db already has a cluster on n2, so n1 must not found a second one/);
+    assert.match(reason, /^db already has a cluster on n2, so n1 must not bootstrap a second one/);
   }
   assert.ok(!existsSync(data));
   writeFileSync(data, '');

@@ -24,7 +24,7 @@ export async function secondFounding(core: Core, active: ActiveRun): Promise<Ver
   return {
     outcome: 'refused',
     code: 'refused',
-    reason: `${service} already has a cluster on ${members}, so ${subject} must not found a second one: start ${service} on ${members}, then use --force to repeat the one-time step above that lets ${subject} join (if that data is lost for good, install ${members} again, or take them out of the plan)`,
+    reason: `${service} already has a cluster on ${members}, so ${subject} must not bootstrap a second one: start ${service} on ${members}, then use --force to repeat the one-time step above that lets ${subject} join (if that data is lost for good, install ${members} again, or take them out of the plan)`,
   };
 }
 

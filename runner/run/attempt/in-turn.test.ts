@@ -69,5 +69,5 @@ test('a run that a later runner resumes is done only if its machine is well agai
   writeFileSync(join(fixture.paths.work, 'go'), '');
   const { outcome, reason } = await next.event('run.finished');
   assert.equal(outcome, 'check-failed');
-  assert.match(reason, /the step ran, but n1 is unwell \(well: /);
+  assert.match(reason, /the step ran, but n1 is unhealthy \(well: /);
 });

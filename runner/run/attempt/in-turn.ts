@@ -86,5 +86,6 @@ async function lasting(
   }
 }
 
-const inWords = ({ machine, test, reason }: Problem): string => `${machine} is unwell (${test}: ${reason})`;
+const inWords = ({ machine, test, reason }: Problem): string =>
+  `${machine} is unhealthy (${test}: ${reason})`;
 const refused = (reason: string): Verdict => ({ outcome: 'refused', reason, code: 'machine-unwell' });

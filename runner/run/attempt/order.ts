@@ -128,7 +128,7 @@ const dataStays = ({ step, subject }: ActiveRun, stale: string) =>
 
 /** A machine that a person is to switch on does not answer: its check does not hold, and that is all. */
 async function lookOrSilence(active: ActiveRun, script: string): Promise<Looked | undefined> {
-  if (active.unreachable) return silence(`${active.host} doesn't answer`);
+  if (active.unreachable) return silence(`${active.host} doesn't respond`);
   try {
     return await look(active, script);
   } catch (error) {

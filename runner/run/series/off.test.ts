@@ -94,7 +94,7 @@ test('a machine that was installed and does not answer is not offered to be eras
     assert.equal(result?.code, 'machine-unreachable');
     assert.match(
       result.reason,
-      /^n1 doesn't answer, so the runner can't check .*the disk.*--force --destroy n1/,
+      /^n1 doesn't respond, so the runner can't check .*the disk.*--force --destroy n1/,
     );
   }
   assert.equal(wiped, 0);

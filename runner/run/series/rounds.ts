@@ -71,7 +71,7 @@ function blockage(
 ): Obstacle {
   const needs = `it needs \`${need.step}\` on ${need.subject}`;
   if (off.includes(need.subject))
-    return { kind: 'failed', cell, reason: `${needs}, and that machine doesn't answer` };
+    return { kind: 'failed', cell, reason: `${needs}, and that machine doesn't respond` };
   const status = runner.cell(need.step, need.subject)?.status;
   const command = status === 'stale' ? 'kfs run --stale' : `kfs run --to ${need.step}`;
   return {

@@ -59,7 +59,7 @@ export async function runTurn(work: Work, turn: Planned[]): Promise<void> {
       const result = obstacle ? heldUp(planned.step, subject, obstacle) : await work.run(planned, subject);
       work.record(result);
       if (!isGood(result.outcome))
-        obstacle ||= `the machines take turns with this step, and it ${result.outcome === 'refused' ? "didn't begin" : 'failed'} on ${subject}`;
+        obstacle ||= `this step runs on one machine at a time, and it ${result.outcome === 'refused' ? "didn't begin" : 'failed'} on ${subject}`;
     }
   }
 }

@@ -59,7 +59,7 @@ export function leftOut(book: Book, cells: Cells, selection: Selection): string 
   const skipped = drills.filter(step => !isUnasked(step) && book.skips(step)).map(({ id }) => id);
   return [
     pages.size > 0 &&
-      `Drills are left out, because they cause faults on purpose. To do them, run their page (${[...pages].join(', ')}), or use \`kfs run --drills\`.`,
+      `Drills are left out, because they cause failures on purpose. To do them, run their page (${[...pages].join(', ')}), or use \`kfs run --drills\`.`,
     skipped.length > 0 && `Skipped, because only lab machines can do it: ${skipped.join(', ')}.`,
   ]
     .filter(Boolean)

@@ -18,7 +18,7 @@ export function register(install: Command): void {
     .description('take the plan, the keys, and the progress back from the cluster')
     .option(
       '--without-cluster',
-      "if the cluster is down: go on with the copy that is here, without the cluster's changes",
+      "if the cluster is down: continue with the local copy, without the cluster's changes",
     )
     .action(async (flags: { withoutCluster?: boolean }, command: Command) => {
       const { takeBack, takeBackWithoutCluster } = await transfer();

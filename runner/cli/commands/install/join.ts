@@ -10,9 +10,9 @@ export function register(install: Command): void {
   install
     .command('join')
     .description(
-      "run the book's steps on machines that were installed over the network, as soon as they answer (kfs start does the same)",
+      "run the book's steps on machines that were installed over the network, as soon as they are reachable (kfs start does the same)",
     )
-    .option('--once', 'end when all armed machines have joined, or with status 1 if one is stuck')
+    .option('--once', 'exit when all armed machines have joined, or with status 1 if one is stuck')
     .action(async (flags: { once?: boolean }, command: Command) => {
       process.exitCode = await letJoin(globals(command), flags.once ?? false);
     });

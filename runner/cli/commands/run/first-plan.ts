@@ -32,7 +32,7 @@ export async function firstPlan(
   if (!asked.mayAsk) {
     if (!writesUnasked(runner, selection)) return false;
     throw new KfsError('plan-missing', 'there is no plan, so kfs has no machines to run the book on', {
-      next: 'use a machine made of software (`kfs run --lab`), or describe your own machines (`kfs plan init`)',
+      next: 'use a virtual machine (`kfs run --lab`), or describe your own machines (`kfs plan init`)',
     });
   }
   const inLab = (await askWhich()) === 'lab';
@@ -83,7 +83,7 @@ async function askWhich(): Promise<'lab' | 'own'> {
     return await select({
       message: 'Which machines should run the book?',
       choices: [
-        { value: 'lab', name: 'the lab, a machine made of software on this computer' },
+        { value: 'lab', name: 'the lab, a virtual machine on this computer' },
         { value: 'own', name: 'your own machines (kfs will ask for their addresses and disks)' },
       ],
     });

@@ -12,12 +12,14 @@ import { progressLine } from '../../terminal/progress.ts';
 export function registerNews(software: Command): void {
   software
     .command('outdated')
-    .description('list newer versions from the Go module proxy and Debian, and known faults in your builds')
+    .description(
+      'list newer versions from the Go module proxy and Debian, and known vulnerabilities in your builds',
+    )
     .argument('[component...]', 'only these (default: all components)')
     .action((names: string[], _flags: unknown, command: Command) => printOutdated(names, globals(command)));
   software
     .command('faults')
-    .description('list known faults in your builds, from the Go vulnerability database')
+    .description('list known vulnerabilities in your builds, from the Go vulnerability database')
     .argument('[component...]', 'only these (default: all components)')
     .action((names: string[], _flags: unknown, command: Command) => printFaults(names, globals(command)));
 }
@@ -47,6 +49,6 @@ async function printFaults(names: string[], { json }: Globals): Promise<void> {
 /** Where nothing is built, nothing is made or fetched to find that out. */
 async function describeFaults(components: Component[], builder: () => Promise<Builder>): Promise<string> {
   if (builtFromSource(components).length === 0)
-    return 'there are no builds here to search for known faults\n';
+    return 'there are no builds here to search for known vulnerabilities\n';
   return faultsInWords(await knownFaults(components, await builder()));
 }

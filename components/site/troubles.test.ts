@@ -42,7 +42,7 @@ const SICK = 'root-b is sick, so root stays';
 /** The telling word of these is too short to match alone. */
 const FAILED_STEPS: [string, string, RegExp][] = [
   ['software-build', `etcd/3.7.4/amd64/etcd: ${MISMATCH}`, /kfs mirror verify/],
-  ['etcd-programs', `etcd/3.7.4/amd64/etcd: ${MISMATCH}`, /The programs again/],
+  ['etcd-programs', `etcd/3.7.4/amd64/etcd: ${MISMATCH}`, /Install the binaries again/],
   ['base-registry-fill', `./0a/0a1b/data: ${MISMATCH}`, /stop registry/],
   ['os-install', "the lab couldn't do this: the installer on attic didn't finish", /kfs lab screen/],
   ['etcd-join', 'line 11: test -n "$member"', /Switch on the machines/],

@@ -47,6 +47,8 @@ const bookSchema = fields({
     .refine(repositoryOf, 'a public address: https://HOST/OWNER/NAME, with #BRANCH unless that is main')
     .optional(),
   releases: text.optional(),
+  /** Where the book is published, for the picture in shared links. */
+  site: text.regex(/^https:\/\/[^\s@?#]+$/, 'a public address: https://HOST/PATH').optional(),
   hooks: fields({
     ...{ config: text, remove: text, examples: text, rebuild: text },
     ...{ seal: text, rekey: text, volumes: text, reserves: text },

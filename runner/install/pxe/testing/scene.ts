@@ -83,9 +83,10 @@ const afterwards = await settled(`${N1}/7`, false);
 const welcome = await settled(`${N2}/7`, true);
 const kernelOfWelcome = await at(`expected/${N2}/vmlinuz`);
 const ours = readlinkSync('/proc/self/ns/net').replace(/\D/g, '');
-const users = (await run('ps', ['-C', 'dnsmasq', '-o', 'netns=,user='])).stdout
-  .split('\n')
-  .flatMap(line => (line.trim().startsWith(`${ours} `) ? line.trim().split(/ +/).slice(1) : []));
+// A borrowed dnsmasq runs under the name of the loader that starts it.
+const server = new RegExp(`^ *${ours} +(\\S+) +(?:\\S*dnsmasq|.* --argv0 dnsmasq) `, 'gm');
+const processes = (await run('ps', ['-eww', '-o', 'netns=,user=,args='])).stdout;
+const users = [...processes.matchAll(server)].map(match => match[1]);
 await service.close();
 const scene = {
   users,

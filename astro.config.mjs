@@ -6,11 +6,13 @@ import { defineConfig } from 'astro/config';
 import { exerciseOrder } from './components/build/exercise-order.ts';
 import { firstHardening } from './components/build/hardening.ts';
 import { baseLinks, bookSteps, stepsPlugin } from './components/build/integration.ts';
+import { readRecord } from './components/build/record.ts';
 import { searchIndex } from './components/build/search-index.ts';
 import { printRoute } from './components/print/route.ts';
 import { bookImports } from './components/site/book-imports.ts';
 import { bookModule } from './components/site/book-module.ts';
 import { commandsFor } from './components/site/commands.ts';
+import { coverOf } from './components/site/cover.ts';
 import { glossaryOf } from './components/site/glossary.ts';
 import { inlineCode } from './components/site/inline-code.ts';
 import { loopbackPorts } from './components/site/loopback.ts';
@@ -38,6 +40,7 @@ const outline = shownOutline(read);
 const glossary = glossaryOf(site);
 const shown = {
   outline,
+  cover: coverOf(read.manifest, readRecord(site.book)),
   moved: { ...movedAnchors(read, readReleased(site.book)), '*': stepAddresses(read) },
   routes: (read.manifest.routes ?? []).map(({ steps: _steps, ...route }) => route),
   troubles: troublesIn(read.manifest),

@@ -37,21 +37,22 @@ procedures:
 routes:
   - name: see-it-work
     title: See it work
-    about: The lab builds a cluster on this computer, until a pod answers. The first time, add an hour or more to build the software.
+    about: The lab builds a cluster on this computer, until a pod responds. The first time, add an hour or more to build the software.
     has: [one-machine]
     to: node-by-name
     lab: true
     allow: 20m
   - name: home-server
     title: A home server
-    about: One machine with a real application, nightly backups, and alerts.
+    about: One machine with a real application, nightly backups, alerts, certificate renewal, upgrades, and disaster recovery.
     has:
       [before, one-machine, living-with-it/backups, living-with-it/restoring, living-with-it/alerts,
-       living-with-it/applications]
+       living-with-it/applications, living-with-it/restoring-etcd, living-with-it/restoring-everything,
+       living-with-it/renewal, living-with-it/shutdown, living-with-it/upgrades, living-with-it/the-year]
     lessons: [living-with-it/applications-news]
   - name: everything
     title: Everything
-    about: Every lesson and every drill, three machines, upgrades, and the way back from each disaster.
+    about: Every lesson and every drill, high availability on three machines, and installation over PXE.
 # Steps of earlier editions, each with the step that replaces it.
 retired:
   control-first-again: base-inside

@@ -84,7 +84,7 @@ test('without the runner, the page plays the recording of a real run', async ({ 
   const sockets: string[] = [];
   page.on('websocket', socket => sockets.push(socket.url()));
   await page.goto(`${runner.origin}/basics/files/`);
-  await page.getByRole('link', { name: 'Watch a cluster' }).click();
+  await page.getByRole('link', { name: 'Watch a failover' }).click();
   await expect(page.locator('kfs-cluster')).toContainText('This is a recording');
   const position = page.getByRole('slider', { name: 'Position' });
   await expect(position).not.toHaveValue('0');
@@ -96,6 +96,11 @@ test('without the runner, the page plays the recording of a real run', async ({ 
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await expect(page.getByRole('region', { name: 'What has happened' })).toContainText(change.text);
   await expectAccessible(page);
+  const captions = page.getByRole('region', { name: 'Captions' });
+  await expect(captions.getByText('toleration')).toBeHidden();
+  await captions.getByRole('button', { name: 'NotReady' }).click();
+  await expect(captions.getByText('toleration')).toBeVisible();
+  await expect(page.locator('.cluster-machine', { hasText: 'NotReady' })).toHaveCount(1);
   await position.press('End');
   await expect(page.getByRole('region', { name: 'What has happened' })).toContainText(changes.at(-1)!.text);
   await page.getByRole('button', { name: 'Play again' }).click();

@@ -36,6 +36,15 @@ test('a folded step is one line that says when it applies, until it is linked or
   expect(await step(page, 'peers').evaluate(element => element.checkVisibility())).toBe(true);
 });
 
+test('a hit of the search opens the fold that has its words', async ({ page, runner }) => {
+  await page.goto(runner.at('/cluster/turns/'));
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog').getByRole('combobox').fill('rejoin refused');
+  await page.getByRole('option', { name: /^Folds/ }).click();
+  await expect(step(page, 'rejoin')).toBeVisible();
+  await expect(step(page, 'peers')).toBeHidden();
+});
+
 test('a repeated hardening block shows only its differences, but is copied and selected whole', async ({
   page,
   runner,

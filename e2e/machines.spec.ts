@@ -229,7 +229,7 @@ test('machines that the plan doesn’t have may join for an hour, until somebody
   const welcome = join(runner.state, 'os', 'install', 'welcome.json');
   expect(JSON.parse(readFileSync(welcome, 'utf8')).left).toBe(3);
   await page.reload();
-  await form.getByRole('button', { name: 'No more' }).click();
+  await form.getByRole('button', { name: 'Stop accepting machines' }).click();
   await expect(form).not.toContainText('join until');
   expect(JSON.parse(readFileSync(welcome, 'utf8')).left).toBe(0);
 });

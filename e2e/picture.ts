@@ -1,4 +1,4 @@
-/** `npm run picture`: takes the README's picture of the page Cluster, which plays the recording of a real power cut. */
+/** `npm run picture`: takes the README's picture of the recorded failover, and the cover's picture for shared links. */
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,9 +8,12 @@ import { execa } from 'execa';
 import { openChromium } from '../runner/publish/pdf/chromium.ts';
 import { CHECKOUT, DEFAULT_STATE } from '../runner/state.ts';
 
-const PICTURE = join(CHECKOUT, 'public', 'pictures', 'readme.png');
-/** In the recording, one machine is off by then, and its pods run on the others. */
-const SECOND = 125;
+const PICTURES = join(CHECKOUT, 'public', 'pictures');
+/** The versions would make the picture go stale. */
+const ONLY_THE_COVER = `
+  header, .begin, .versions, figcaption, .cover ~ * { display: none !important }
+  .cover { position: fixed; inset: 0; margin: 0; padding: 0 5rem }
+  .exploded { max-height: 560px }`;
 
 const state = mkdtempSync(join(tmpdir(), 'kfs-picture-'));
 // Pages that `npm start` has built already needn't be built again.
@@ -25,9 +28,8 @@ try {
     once(createInterface(runner.stdout), 'line'),
     runner.then(() => ['{}']),
   ]);
-  // Without the token, the page has no runner.
-  await photograph(new URL('/cluster/', JSON.parse(line).url).href);
-  console.log(`wrote ${PICTURE}`);
+  await photograph(JSON.parse(line).url);
+  console.log(`wrote the pictures in ${PICTURES}`);
 } finally {
   runner.kill('SIGINT');
   await runner.catch(() => {});
@@ -36,16 +38,29 @@ try {
 
 async function photograph(url: string): Promise<void> {
   await using browser = await openChromium(new AbortController().signal);
-  const page = await browser.newPage({
-    viewport: { width: 1360, height: 1000 },
-    deviceScaleFactor: 1.5,
-    colorScheme: 'light',
-  });
-  page.setDefaultTimeout(600_000);
-  await page.goto(url);
-  await page.getByRole('slider', { name: 'Position' }).fill(String(SECOND));
-  await page.addStyleTag({ content: '.kfs-notice-bar { display: none }' });
-  await page.getByRole('slider', { name: 'Position' }).blur();
-  await page.mouse.move(0, 0);
-  await page.screenshot({ path: PICTURE, animations: 'disabled' });
+  const open = async (path: string, width: number, height: number, deviceScaleFactor: number) => {
+    const page = await browser.newPage({
+      viewport: { width, height },
+      deviceScaleFactor,
+      colorScheme: 'light',
+    });
+    page.setDefaultTimeout(600_000);
+    // Without the token, the page has no runner.
+    await page.goto(new URL(path, url).href, { waitUntil: 'networkidle' });
+    return page;
+  };
+
+  const cluster = await open('/cluster/', 1360, 1000, 1.5);
+  const position = cluster.getByRole('slider', { name: 'Position' });
+  // Shortly before the machine returns, its evicted pods run on the others.
+  await cluster.getByRole('button', { name: 'Power is back' }).click();
+  await position.fill(String(Number(await position.inputValue()) - 2));
+  await cluster.addStyleTag({ content: '.kfs-notice-bar { display: none }' });
+  await position.blur();
+  await cluster.mouse.move(0, 0);
+  await cluster.screenshot({ path: join(PICTURES, 'readme.png'), animations: 'disabled' });
+
+  const cover = await open('/', 1200, 630, 1);
+  await cover.addStyleTag({ content: ONLY_THE_COVER });
+  await cover.screenshot({ path: join(PICTURES, 'share.png'), animations: 'disabled' });
 }

@@ -66,7 +66,7 @@ test('everything works by keyboard: run, output, stop, values', async ({ page, r
   await page.keyboard.press('Enter');
   await expect(rowOf(page, 'slow')).toContainText('failed');
   await page.goto(`${runner.origin}${FILES}`);
-  await page.locator('kfs-step[data-step="greet"]').getByText('The values of its variables').press('Enter');
+  await page.locator('kfs-step[data-step="greet"]').getByText('Variable values').press('Enter');
   await expect(page.locator('.kfs-values:visible')).toContainText('$KFS_HOME');
 });
 

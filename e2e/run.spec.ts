@@ -26,9 +26,9 @@ test('a reader reads, clicks Run, sees the output, the proof and the ring; a rel
 test('the check is there on demand, and the values of the variables', async ({ page, runner }) => {
   await page.goto(runner.at(FILES));
   const step = page.locator('kfs-step[data-step="greet"]');
-  await step.getByText('How it is proven').click();
+  await step.getByText('The check', { exact: true }).click();
   await expect(step.getByText('grep --quiet hello')).toBeVisible();
-  await step.getByText('The values of its variables').click();
+  await step.getByText('Variable values').click();
   await expect(step.locator('.kfs-values')).toContainText('$KFS_HOME');
   await expect(step.locator('.kfs-values')).toContainText(`${runner.state}/work`);
 });

@@ -5,6 +5,8 @@ test.use({ of: 'ways' });
 
 test('a route that is chosen on the cover decides what Progress and kfs run do', async ({ page, runner }) => {
   await page.goto(runner.at('/'));
+  await page.locator('[data-route="short"] summary').click();
+  await expect(page.locator('[data-route="short"] details a')).toHaveText(['Files']);
   await page.locator('[data-route="short"]').getByRole('button', { name: 'Follow this route' }).click();
   await expect(page).toHaveURL(`${runner.origin}/basics/files/`);
   expect((await runner.kfs('run')).exitCode).toBe(0);
@@ -35,6 +37,34 @@ test('a pasted message leads to its row, with another name and another number', 
   await page.keyboard.press('Enter');
   await expect(page.locator(':target')).toContainText('Buy a larger one');
   await expectAccessible(page);
+});
+
+test('the search retries with fewer words, and says which it left out', async ({ page, runner }) => {
+  await page.goto(runner.at('/basics/files/'));
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog').getByRole('combobox').fill('wiping sideways');
+  await expect(page.getByRole('dialog').getByRole('status')).toContainText('are without “sideways”');
+  await expect(page.getByRole('option').first()).toContainText('Machines');
+});
+
+test('troubleshooting is folded, and its filter takes words or a pasted message', async ({
+  page,
+  runner,
+}) => {
+  await page.goto(runner.at('/trouble/'));
+  const rows = page.locator('.troubles > div:visible');
+  await expect(page.getByRole('searchbox')).toBeVisible();
+  await expect(rows).toHaveCount(0);
+  for (const query of ['LARGER buy', 'error: attic lacks 12.5 GiB']) {
+    await page.getByRole('searchbox').fill(query);
+    await expect(rows).toHaveText([/Buy a larger one/]);
+  }
+  await expectAccessible(page);
+  await page.getByRole('searchbox').fill('dachshund');
+  await expect(page.locator('trouble-filter').getByRole('status')).toContainText('No entry matches');
+  await page.getByRole('searchbox').fill('');
+  await expect(page.locator('.trouble-group').first()).toBeVisible();
+  await expect(rows).toHaveCount(0);
 });
 
 test('the form of the plan takes a target for backups and a site, and forgets them again', async ({

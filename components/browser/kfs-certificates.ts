@@ -45,11 +45,11 @@ export class KfsCertificates extends HTMLElement {
         due.length > 0 ? ` (${due.length} due for renewal)` : '',
       ),
       this.#table(
-        'Authorities',
+        'Certificate authorities',
         certificates.filter(({ isCa }) => isCa),
       ),
       this.#table(
-        'Certificates that they signed',
+        'Issued certificates',
         certificates.filter(({ isCa }) => !isCa),
       ),
     );

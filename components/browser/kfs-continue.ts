@@ -1,7 +1,6 @@
 /** On the cover: once the reader has run a step, "Begin" becomes "Continue", with a link to Progress. */
-import { standingWords } from '../../runner/progress.ts';
 import { h, setText, show } from './dom.ts';
-import { hasBegun, hrefOf, standing } from './standing.ts';
+import { hasBegun, hrefOf, standing, standingSentence } from './standing.ts';
 import { store } from './store.ts';
 
 export class KfsContinue extends HTMLElement {
@@ -25,7 +24,7 @@ export class KfsContinue extends HTMLElement {
     if (!now || !first || !hasBegun(now)) return;
     first.href = now.next ? hrefOf(now.next) : '/progress/';
     setText(first, now.next ? `Continue: ${now.next.title}` : 'No step is left to do');
-    setText(this.#progress, `Progress: ${standingWords(now)}`);
+    setText(this.#progress, `Progress: ${standingSentence(now)}`);
     show(this.#progress, true);
   }
 }

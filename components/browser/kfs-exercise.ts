@@ -7,7 +7,7 @@ import { store } from './store.ts';
 
 const STATE_WORDS: Record<ExerciseState, string> = {
   untried: 'Not tried yet.',
-  broken: 'Broken. Find the cause, repair it, and check.',
+  broken: 'Broken. Find the cause, fix it, and click Check.',
   solved: 'Solved.',
   'given up': 'The solution has run, and it works again.',
 };

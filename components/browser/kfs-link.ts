@@ -10,7 +10,7 @@ const WORDS: Record<LinkState, [string, string]> = {
   on: ['Connected', 'The runner is connected.'],
   waiting: [
     'Not connected',
-    "The runner doesn't answer. The page keeps trying to reach it. Running steps continue on their machines.",
+    "The runner isn't responding. The page keeps trying to reach it. Running steps continue on their machines.",
   ],
   'token-wrong': ['Not connected', 'The runner has restarted. Open the URL that it printed last.'],
   outdated: ['Reload needed', 'This page is older than the runner. Reload the page.'],

@@ -16,7 +16,7 @@ export class KfsNewcomers extends HTMLElement {
   #end = h(
     'button',
     { type: 'button', class: 'kfs-button', onclick: () => void this.#welcome(0) },
-    'No more',
+    'Stop accepting machines',
   );
   #undo: (() => void) | undefined;
 
@@ -35,7 +35,7 @@ export class KfsNewcomers extends HTMLElement {
     const help = h(
       'p',
       { class: 'kfs-help' },
-      'Machines that the plan doesn’t have can add themselves to it when they start from the network. Each gets the next name and address, and the cluster uses its empty disks. Your workstation must be running ',
+      'New machines can add themselves to the plan when they boot over PXE. Each gets the next name and address, and the cluster uses its empty disks. Your workstation must be running ',
       h('code', {}, SERVE),
       '.',
     );

@@ -4,14 +4,13 @@ import {
   endWords,
   exerciseWords,
   type Standing,
-  standingWords,
   timeWords,
 } from '../../runner/progress.ts';
 import type { SeriesInfo } from '../../runner/protocol/messages.ts';
 import { h, setText, show } from './dom.ts';
 import { STATUS_WORDS } from './icons.ts';
 import { ask } from './runner.ts';
-import { hasBegun, hrefOf, standing } from './standing.ts';
+import { hasBegun, hrefOf, standing, standingSentence } from './standing.ts';
 import { store } from './store.ts';
 
 interface Row {
@@ -104,7 +103,7 @@ export class KfsOverview extends HTMLElement {
     const now = standing();
     this.hidden = !now;
     if (!now) return;
-    setText(this.#whole, `${now.route ? `${now.route.title}: ` : ''}${standingWords(now)}.`);
+    setText(this.#whole, `${now.route ? `${now.route.title}: ` : ''}${standingSentence(now)}.`);
     setText(this.#next, nextWords(now));
     setText(this.#exercises, store.plan?.lab ? exerciseWords(store.cells()) : '');
     this.#continue.href = now.next ? hrefOf(now.next) : '/cluster/';
@@ -131,7 +130,7 @@ function nextWords(now: Standing): string {
   const { next } = now;
   const unplanned = store.plan ? '' : ' Steps for machines count as soon as you have a plan.';
   if (!next) return `${endWords(now)}${unplanned}`;
-  if (!next.cell) return `The next step, ${next.step}, needs a plan. The page Plan helps you write one.`;
+  if (!next.cell) return `The next step, ${next.step}, needs a plan. The Plan page helps you write one.`;
   const { subject, status } = next.cell;
   const state = status === 'todo' ? '' : ` (${STATUS_WORDS[status]})`;
   return `The next step is ${next.step} on ${subject}${state}.${unplanned}`;

@@ -126,7 +126,7 @@ export class KfsPlan extends HTMLElement {
         title,
       );
     const buttons = [add('Add a machine', 1)];
-    if (count === 1) buttons.push(add('Add two, so that any one of three may fail', 2));
+    if (count === 1) buttons.push(add('Add two machines for high availability', 2));
     const opened = [...this.querySelectorAll('details[open] > summary')].map(one => one.textContent);
     const sections = (folded: boolean) =>
       sectionsOf(view.schema)
@@ -177,7 +177,7 @@ export class KfsPlan extends HTMLElement {
         const card = this.querySelectorAll('.kfs-machine-card')[index];
         card?.append(diskNotes(notes));
         card?.querySelector('input')?.focus();
-        announce(`${name} has the card and the disks of the report. Check them, and save the plan.`);
+        announce(`${name} now has the network interface and disks from the report. Check them, and save the plan.`);
       }),
     );
   }

@@ -19,7 +19,7 @@ export class KfsReplay extends HTMLElement {
   #title = h('h2', { id: 'kfs-replay-title', tabindex: -1 });
   #facts = h('dl', { class: 'kfs-facts' });
   #history = h('select', {
-    'aria-label': 'Runs of this step there',
+    'aria-label': 'Runs of this step on this machine',
     onchange: () => this.#choose(this.#history.value),
   });
   #play = h(

@@ -156,7 +156,7 @@ export class KfsStep extends HTMLElement {
     const counts = Map.groupBy(cells, ({ status }) => STATUS_WORDS[status]);
     const words = [...counts].map(([word, { length }]) => `${length} ${word}`).join(', ');
     this.#fold.textContent = this.#unfolded
-      ? 'Hide what needs nothing'
+      ? 'Show only machines that need attention'
       : `${words}: show all ${cells.length} machines`;
     this.#fold.setAttribute('aria-expanded', String(this.#unfolded));
   }
@@ -287,7 +287,7 @@ export class KfsStep extends HTMLElement {
     show(this.#cures, false);
     const found = run === undefined ? undefined : await ask({ type: 'run.troubles', run }, () => {});
     if (!found?.troubles.length || run !== this.#cured) return;
-    this.#cures.replaceChildren(h('p', {}, 'The book knows this message:'), troubleList(found.troubles));
+    this.#cures.replaceChildren(h('p', {}, 'Troubleshooting for this message:'), troubleList(found.troubles));
     show(this.#cures, true);
   }
 

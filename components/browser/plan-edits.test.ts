@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { listOf, valueAt, withEdit } from './plan-edits.ts';
+import { labelOf, listOf, valueAt, withEdit } from './plan-edits.ts';
 
 test('typing on in one field is one edit, with the last word', () => {
   let edits = withEdit([], { path: ['name'], value: 'k' });
@@ -32,4 +32,11 @@ test('a value is found by its path, or is not there', () => {
   assert.equal(valueAt({ machines: [{ name: 'a' }] }, ['machines', 0, 'name']), 'a');
   assert.equal(valueAt({ machines: [] }, ['machines', 0, 'name']), undefined);
   assert.equal(valueAt({ name: 'a' }, ['name', 'b']), undefined);
+});
+
+test('a component is labeled as its makers spell it', () => {
+  assert.deepEqual(
+    ['etcd', 'csi_rbd', 'local_path_provisioner', 'metallb'].map(name => labelOf(['versions', name])),
+    ['etcd', 'CSI driver for RBD', 'local-path-provisioner', 'MetalLB'],
+  );
 });

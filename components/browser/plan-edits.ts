@@ -29,33 +29,41 @@ export function listOf(text: string): string[] | null {
   return words.length > 0 ? words : null;
 }
 
-/** `network.dns` → `Dns`; what the form calls a field whose schema has no title. */
+/** What the form calls a field. A component in `versions` keeps its own spelling. */
 export function labelOf(path: Path): string {
   const name = String(path.at(-1));
-  return LABELS[name] ?? name.charAt(0).toUpperCase() + name.slice(1);
+  if (path[0] === 'versions' && path.length > 1) return COMPONENTS[name] ?? name.replaceAll('_', '-');
+  return LABELS[name] ?? name.charAt(0).toUpperCase() + name.slice(1).replaceAll('_', ' ');
 }
 
 const LABELS: Record<string, string> = {
-  ...{
-    dns: 'DNS servers',
-    time: 'Time servers',
-    devices: 'Other devices',
-    mac: 'MAC address',
-    api: 'The Kubernetes API',
-    ssh: 'Logging in',
-    network: 'Your network',
-    backup: 'Backups',
-  },
-  ...{
-    pods: 'Addresses for pods',
-    services: 'Addresses for Services',
-    disk: 'System disk',
-    data: 'Data disks',
-  },
-  ...{
-    workstation: 'This workstation',
-    key: 'Private key',
-    config: 'Extra ssh_config',
-    kubernetes: 'Kubernetes',
-  },
+  dns: 'DNS servers',
+  time: 'Time servers',
+  devices: 'Other devices',
+  mac: 'MAC address',
+  api: 'The Kubernetes API',
+  ssh: 'SSH login',
+  network: 'Your network',
+  backup: 'Backups',
+  pods: 'Addresses for pods',
+  services: 'Addresses for Services',
+  door: 'Gateway address',
+  disk: 'System disk',
+  data: 'Data disks',
+  workstation: 'This workstation',
+  key: 'Private key',
+  config: 'Extra ssh_config',
+};
+
+const COMPONENTS: Record<string, string> = {
+  kubernetes: 'Kubernetes',
+  cni: 'CNI plugins',
+  coredns: 'CoreDNS',
+  registry: 'Image registry',
+  csi_rbd: 'CSI driver for RBD',
+  csi_sidecars: 'CSI sidecars',
+  helm: 'Helm',
+  metallb: 'MetalLB',
+  traefik: 'Traefik',
+  go: 'Go',
 };

@@ -34,7 +34,11 @@ export function reportFields(fill: (reply: Replies['plan.report']) => Promise<vo
     h(
       'div',
       { class: 'kfs-fields' },
-      labelled(file, 'Report', 'A file from the directory reports of the report stick.'),
+      labelled(
+        file,
+        'Report',
+        'A file from the reports directory on the USB stick that made the hardware report.',
+      ),
       labelled(
         erase,
         'Serial numbers to erase',

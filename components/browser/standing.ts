@@ -1,5 +1,5 @@
 /** Where the reader is in the whole book, from what this page knows. */
-import { type NextStep, type Standing, standingOf } from '../../runner/progress.ts';
+import { type NextStep, type Standing, standingOf, standingWords } from '../../runner/progress.ts';
 import { store } from './store.ts';
 
 export const standing = (): Standing | undefined =>
@@ -17,3 +17,13 @@ export const hrefOf = ({ page, step, opensPage }: NextStep): string =>
 
 export const hasBegun = ({ progress }: Standing): boolean =>
   progress.done + progress.failed + progress.running + progress.worn > 0;
+
+/** As in the terminal, but it says why the time may be less than the route's: that includes what the plan doesn't enable yet. */
+export function standingSentence(now: Standing): string {
+  const route = store.book?.routes.find(({ name }) => name === now.route?.name);
+  const isPartial = store.book?.steps.some(
+    ({ id, when }) => when && (route?.steps.includes(id) ?? true) && store.cellsOf(id).length === 0,
+  );
+  const rest = now.leftMs > 0 && isPartial ? ', without the steps that your plan doesn’t enable yet' : '';
+  return `${standingWords(now)}${rest}`;
+}

@@ -15,7 +15,7 @@ export class StepValues {
     this.element = h(
       'details',
       { class: 'kfs-variables', hidden: true },
-      h('summary', {}, 'The values of its variables'),
+      h('summary', {}, 'Variable values'),
       h('div', { class: 'kfs-values not-content' }, this.#select, this.#list),
     );
     this.element.addEventListener('toggle', () => this.element.open && void this.#load());

@@ -27,9 +27,7 @@ export function stepElement(
   const check = step.check
     ? [
         element('details', { class: 'kfs-check' }, [
-          element('summary', {}, [
-            text(step.kind === 'event' ? 'How the result is checked' : 'How it is proven'),
-          ]),
+          element('summary', {}, [text('The check')]),
           code(step.check.text),
         ]),
       ]
@@ -110,7 +108,7 @@ function outputOf(step: Step, record: StepRecord | undefined, open: boolean): Pa
   if (!record?.output?.trim() || record.digest !== step.digest) return [];
   return [
     element('details', { class: 'kfs-output', 'data-pagefind-ignore': '', ...(open && { open: 'open' }) }, [
-      element('summary', {}, [text('What it printed in the recorded run')]),
+      element('summary', {}, [text('Output in the recorded run')]),
       // On a phone it scrolls, so that its columns stay in line, and so the keyboard must reach it.
       element('pre', { tabindex: '0', style: `--columns:${columnsOf(record.output)}` }, [
         element('samp', {}, verbatim(record.output)),

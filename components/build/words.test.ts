@@ -32,12 +32,12 @@ test('what to know before it runs', () => {
     'Destroys the disk. You confirm it with the machine’s name.',
     'The machine reboots.',
     'Only in a cluster of several machines.',
-    'One machine after the other.',
-    'There are several ways, and one is enough.',
-    'Written, not run by us.',
+    'One machine at a time.',
+    'One of several alternatives.',
+    'We haven’t run this step.',
   ]);
   const usual = one('step="a" on="all" inturn');
-  assert.deepEqual(noticeWords(usual, alone), ['With several machines, one after the other.']);
+  assert.deepEqual(noticeWords(usual, alone), ['With several machines, one at a time.']);
   assert.deepEqual(noticeWords(one('event="a" on="first" inturn drill'), alone), [
     'A drill: on real machines, it runs only if you ask for it.',
   ]);
@@ -49,7 +49,7 @@ test('what a reader without the runner must know: limits of time, and what to re
     'May need up to 2 min to pass.',
     'Time limit: 1 h 30 min.',
   ]);
-  assert.deepEqual(words('step="a" on="workstation" byhand'), ['Again when you add a machine.']);
+  assert.deepEqual(words('step="a" on="workstation" byhand'), ['Run it again when you add a machine.']);
 });
 
 test('a page about several machines need not say so at each step', () => {

@@ -46,15 +46,15 @@ export function noticeWords(step: Step, page: { several: boolean }): string[] {
     ...(several && !page.several ? ['Only in a cluster of several machines.'] : []),
     ...(step.when?.includes('dhcp') ? ['Only if your plan lets the cluster assign addresses.'] : []),
     ...(step.turn !== undefined && !step.installs && !isSingle
-      ? [several ? 'One machine after the other.' : 'With several machines, one after the other.']
+      ? [several ? 'One machine at a time.' : 'With several machines, one at a time.']
       : []),
     ...(step.asked && !step.exercise ? ['Runs only if you name it, or with the command on this page.'] : []),
     ...(step.drill && ['event', 'show'].includes(step.kind) && !step.asked
       ? ['A drill: on real machines, it runs only if you ask for it.']
       : []),
-    ...(step.either ? ['There are several ways, and one is enough.'] : []),
-    ...(step.notRun ? ['Written, not run by us.'] : []),
-    ...(step.labOnly ? ['Only with machines of the lab.'] : []),
+    ...(step.either ? ['One of several alternatives.'] : []),
+    ...(step.notRun ? ['We haven’t run this step.'] : []),
+    ...(step.labOnly ? ['Only in the lab.'] : []),
   ];
 }
 
@@ -62,8 +62,8 @@ export function noticeWords(step: Step, page: { several: boolean }): string[] {
 export function hintWords(step: Step): string[] {
   return [
     ...(step.lesson && !step.exercise ? ['A lesson: your cluster is complete without it.'] : []),
-    ...(againForNewMachines(step) ? ['Again when you add a machine.'] : []),
-    ...(step.installs && step.kind === 'step' ? ['If you run it again, one machine after the other.'] : []),
+    ...(againForNewMachines(step) ? ['Run it again when you add a machine.'] : []),
+    ...(step.installs && step.kind === 'step' ? ['A rerun goes one machine at a time.'] : []),
     ...(step.settleMs > 0 ? [`May need up to ${duration(step.settleMs)} to pass.`] : []),
     ...(step.timeoutMs !== DEFAULT_TIMEOUT_MS ? [`Time limit: ${duration(step.timeoutMs)}.`] : []),
   ];

@@ -5,20 +5,20 @@ export const alertRounds: Tracks = {
   title: 'One test in five rounds, a minute apart',
   tracks: [
     {
-      name: 'A fault',
+      name: 'A failure',
       stations: [
-        { part: 'fails', text: 'It’s noted in `bad`.' },
-        { part: 'fails', text: 'You get `BAD`, and it’s noted in `told`.' },
-        { part: 'fails', text: 'You know already.' },
-        { part: 'passes', text: 'Once isn’t enough.' },
+        { part: 'fails', text: 'The failure is recorded in `bad`.' },
+        { part: 'fails', text: 'You get the alert `BAD`, which is recorded in `told`.' },
+        { part: 'fails', text: 'The alert isn’t repeated.' },
+        { part: 'passes', text: 'One pass doesn’t clear the alert.' },
         { part: 'passes', text: 'You get `well again`.' },
       ],
     },
     {
       name: 'A restart',
       stations: [
-        { part: 'fails', text: 'It’s noted in `bad`.' },
-        { part: 'passes', text: 'It’s forgotten, without a message.' },
+        { part: 'fails', text: 'The failure is recorded in `bad`.' },
+        { part: 'passes', text: 'The record is cleared, and no alert is sent.' },
       ],
     },
   ],

@@ -3,7 +3,7 @@ import { sequence } from './sequence.ts';
 /** What happens to a request in the API server, from the client to everyone who watches. */
 export const apiRequest = sequence({
   title: 'A request passes through the API server',
-  caption: 'The way of a change through the API server. A request that only reads skips admission.',
+  caption: 'The path of a write through the API server. A request that only reads skips admission.',
   parts: ['client', 'API server', 'etcd', 'watchers'],
   steps: [
     {
@@ -15,17 +15,17 @@ export const apiRequest = sequence({
     {
       at: 'API server',
       label: 'authentication',
-      text: 'Who are you? A certificate or a token gives the name. Otherwise, the answer is 401.',
+      text: 'Authentication: a certificate or a token identifies you. Otherwise, the response is 401.',
     },
     {
       at: 'API server',
       label: 'authorization',
-      text: 'May you do this? If neither `Node` nor `RBAC` allows it, the answer is 403.',
+      text: 'Authorization: if neither `Node` nor `RBAC` allows the request, the response is 403.',
     },
     {
       at: 'API server',
       label: 'admission',
-      text: 'Is the object that you send acceptable? Plugins may reject or complete it.',
+      text: 'Admission: plugins validate the object, and may modify or reject it.',
     },
     {
       from: 'API server',

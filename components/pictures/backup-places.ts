@@ -2,9 +2,9 @@ import type { Network } from './network.ts';
 
 /** What is where, once the cluster takes backups. */
 export const backupPlaces: Network = {
-  title: 'The cluster, the target, and the paper',
+  title: 'Where the backups and their passphrases are kept',
   caption:
-    'One passphrase opens the repository, and the other opens the sealed keys inside it. The machines know only that of the backups. The target knows neither, so it may belong to somebody else.',
+    'One passphrase opens the repository, and the other opens the sealed keys inside it. The machines hold only the backup passphrase. The target holds neither, so it may belong to somebody else.',
   name: 'every night, encrypted',
   above: [
     {
@@ -17,12 +17,12 @@ export const backupPlaces: Network = {
     {
       name: 'a control machine',
       text: 'Reads etcd and Ceph, and sends what has changed.',
-      holds: [{ marked: 'the backups’ passphrase' }],
+      holds: [{ marked: 'the backup passphrase' }],
     },
     {
-      name: 'your paper',
+      name: 'your paper copy',
       text: 'Not in the same room as the cluster.',
-      holds: [{ marked: 'the backups’ passphrase' }, { marked: 'the keys’ passphrase' }],
+      holds: [{ marked: 'the backup passphrase' }, { marked: 'the key passphrase' }],
     },
   ],
 };

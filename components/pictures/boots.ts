@@ -2,12 +2,12 @@ import type { Tracks } from './tracks.ts';
 
 /** How a machine starts: to be installed, for the first time, and from then on. */
 export const boots: Tracks = {
-  title: 'The three ways in which a machine starts',
+  title: 'The three ways a machine boots',
   tracks: [
     {
       name: 'Installation',
       stations: [
-        { part: 'firmware', text: 'starts from the stick' },
+        { part: 'firmware', text: 'boots from the USB stick' },
         { part: 'boot loader', text: 'starts the kernel with `kfs-install.target`' },
         {
           part: 'initial RAM disk',
@@ -19,7 +19,7 @@ export const boots: Tracks = {
     {
       name: 'First boot',
       stations: [
-        { part: 'firmware', text: 'starts from the disk' },
+        { part: 'firmware', text: 'boots from the disk' },
         { part: 'boot loader', text: 'starts the kernel with `ignition.firstboot`' },
         { part: 'initial RAM disk', text: 'runs Ignition, which applies the config or stops the machine' },
         { part: 'systemd', text: 'starts the services, then deletes this boot entry and the config' },
@@ -28,8 +28,8 @@ export const boots: Tracks = {
     {
       name: 'Every other boot',
       stations: [
-        { part: 'firmware', text: 'starts from the disk' },
-        { part: 'boot loader', text: 'starts the kernel without that word' },
+        { part: 'firmware', text: 'boots from the disk' },
+        { part: 'boot loader', text: 'starts the kernel without that parameter' },
         { part: 'initial RAM disk', text: 'mounts the root file system' },
         { part: 'systemd', text: 'mounts the other partitions and starts the services' },
       ],

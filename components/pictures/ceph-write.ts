@@ -15,7 +15,7 @@ export const cephWrite = sequence({
       from: 'monitor',
       to: 'client',
       label: 'map',
-      text: 'The client gets the map of all disks, and again when the map changes.',
+      text: 'The client gets the cluster map, which lists all OSDs, and again when the map changes.',
     },
     {
       at: 'client',
@@ -25,20 +25,20 @@ export const cephWrite = sequence({
     {
       at: 'client',
       label: '{group} → OSD',
-      text: "CRUSH takes the group's number and the map and returns the OSDs that store this group, here {osd}. The first of them is responsible for it.",
+      text: "CRUSH takes the group's number and the map and returns the OSDs that store this group, here {osd}. The first of them is the primary.",
     },
     { from: 'client', to: 'OSD', label: 'object', text: 'The client connects directly to that OSD.' },
     {
       from: 'OSD',
       to: 'other OSDs',
       label: 'copies',
-      text: 'The OSD computes where the copies belong and sends them there.',
+      text: 'The OSD computes where the replicas belong and sends the object there.',
     },
     {
       from: 'OSD',
       to: 'client',
       label: 'done',
-      text: 'It confirms the write when every copy is on its disk.',
+      text: 'It acknowledges the write when every replica is on disk.',
     },
   ],
 });

@@ -2,7 +2,7 @@ import { sequence } from './sequence.ts';
 
 /** How far a Deployment gets while the cluster has no node. */
 export const deploymentWaits = sequence({
-  title: 'A Deployment becomes pods without a node',
+  title: 'A Deployment creates pods that wait for a node',
   caption: "All of them read from the API server and write to it. They don't call each other.",
   parts: ['you', 'API server', 'controller manager', 'scheduler'],
   steps: [
@@ -11,19 +11,19 @@ export const deploymentWaits = sequence({
       from: 'controller manager',
       to: 'API server',
       label: 'ReplicaSet',
-      text: 'A controller reads it and creates a ReplicaSet, which represents one version of the program.',
+      text: 'The Deployment controller creates a ReplicaSet, which represents one version of the application.',
     },
     {
       from: 'controller manager',
       to: 'API server',
       label: '2 pods',
-      text: 'Another controller reads that and creates two pods.',
+      text: 'The ReplicaSet controller creates two pods.',
     },
     {
       from: 'scheduler',
       to: 'API server',
       label: 'event',
-      text: 'The scheduler reads those, looks for a machine, and records why it found none: no nodes available.',
+      text: 'The scheduler looks for a node for each pod, and records why it found none: no nodes available.',
     },
   ],
 });

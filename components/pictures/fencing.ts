@@ -2,7 +2,7 @@ import type { Timeline } from './timeline.ts';
 
 /** Why a pod with a locked block device may leave a silent node: one picture for each reason for the silence. */
 export const cableIsOut: Timeline = {
-  title: 'A block device leaves a machine whose cable is out',
+  title: 'A block device fails over from an unplugged machine',
   phases: [
     {
       from: 0,
@@ -14,7 +14,7 @@ export const cableIsOut: Timeline = {
       from: 0,
       to: 30,
       name: 'Ceph waits',
-      text: 'After that, the owner of the lock counts as silent, but it keeps the lock for now.',
+      text: 'After that, the lock’s owner counts as unresponsive, but it keeps the lock for now.',
     },
     {
       from: 0,
@@ -25,13 +25,13 @@ export const cableIsOut: Timeline = {
     {
       from: 50,
       to: 60,
-      name: 'The toleration runs out',
+      name: 'The toleration expires',
       text: 'Kubernetes marks the pod for deletion.',
     },
     {
       from: 60,
       to: 60,
-      name: 'The fence closes',
+      name: 'The old client is fenced',
       text: 'Another node puts the old client on the blocklist, removes its lock, and deletes the pod.',
     },
     {
@@ -50,7 +50,7 @@ export const kubeletHangs: Timeline = {
       from: 0,
       failing: true,
       name: 'The old pod writes',
-      text: 'Its machine still answers Ceph, so it keeps the lock.',
+      text: 'Its machine still responds to Ceph, so it keeps the lock.',
     },
     {
       from: 0,
@@ -61,7 +61,7 @@ export const kubeletHangs: Timeline = {
     {
       from: 60,
       name: 'The new pod waits',
-      text: 'No node may take the lock until the kubelet has ended the old pod.',
+      text: 'No node may take the lock until the kubelet has terminated the old pod.',
     },
   ],
 };

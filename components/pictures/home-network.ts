@@ -4,10 +4,10 @@ import type { Network } from './network.ts';
 export const homeNetwork: Network = {
   title: 'The router, the workstation, and the first machine on one network',
   caption:
-    "The network has 254 addresses, from .1 to .254. The API has one of its own, which the router gives to no device. At first, `n1` answers there too. Later, the address can move to another machine, and the API's clients keep their settings.",
+    "The network has 254 addresses, from .1 to .254. The API has one of its own, which the router gives to no device. At first, `n1` holds it. Later, it becomes a virtual IP that can fail over to another machine, and the API's clients keep their settings.",
   name: 'your network: `10.77.0.0/24`',
   above: [
-    { name: 'the router', address: '10.77.0.1', text: 'Assigns addresses, and provides names and the time.' },
+    { name: 'the router', address: '10.77.0.1', text: 'Assigns addresses, and provides DNS and the time.' },
     {
       name: 'the workstation',
       address: '10.77.0.2',

@@ -2,7 +2,7 @@ import { sequence } from './sequence.ts';
 
 /** From the power button to the installed disk. */
 export const networkStart = sequence({
-  title: 'A machine with an empty disk starts from the network',
+  title: 'A machine with an empty disk boots over PXE',
   parts: ['router', 'new machine', 'workstation'],
   steps: [
     {
@@ -39,12 +39,12 @@ export const networkStart = sequence({
       from: 'workstation',
       to: 'new machine',
       label: 'image',
-      text: 'The image comes from the mirror. The installer writes it to the disk, and compares its digest.',
+      text: 'The image comes from the mirror. The installer writes it to the disk, and verifies its digest.',
     },
     {
       at: 'new machine',
       label: 'reboot',
-      text: 'The machine starts from its disk, and answers over ssh.',
+      text: 'The machine boots from its disk, and is reachable over ssh.',
     },
   ],
 });

@@ -38,7 +38,7 @@ export const nodeJoins = sequence({
     {
       at: 'approver',
       label: 'approve',
-      text: "Kubernetes doesn't approve these requests. Our own program does, if the name and the address match your plan.",
+      text: "Kubernetes doesn't approve these requests. The book’s approver does, if the name and the address match your plan.",
     },
     {
       from: 'controller manager',
@@ -50,7 +50,7 @@ export const nodeJoins = sequence({
       from: 'API server',
       to: 'kubelet',
       label: 'certificate',
-      text: 'Now the API server can verify the kubelet when it calls it.',
+      text: 'Now the API server can verify the kubelet when it connects.',
     },
   ],
 });

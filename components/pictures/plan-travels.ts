@@ -2,7 +2,7 @@ import { sequence } from './sequence.ts';
 
 /** Who has the valid copy of the plan, the keys, and the progress. */
 export const planTravels = sequence({
-  title: 'The plan goes to the cluster, and comes back',
+  title: 'The plan moves to the cluster and back',
   parts: ['workstation', 'cluster', 'new machine'],
   steps: [
     {
@@ -19,7 +19,7 @@ export const planTravels = sequence({
     {
       at: 'cluster',
       label: 'has the plan',
-      text: "The three services start on the machine with the API's address.",
+      text: 'The three services start on the machine that holds the virtual IP.',
     },
     {
       from: 'cluster',
@@ -31,7 +31,7 @@ export const planTravels = sequence({
       from: 'cluster',
       to: 'workstation',
       label: 'back',
-      text: '`kfs install back` takes everything home, and deletes the keys in the cluster.',
+      text: '`kfs install back` copies everything back to the workstation, and deletes the keys in the cluster.',
     },
   ],
 });

@@ -9,18 +9,18 @@ export const podsMove = sequence({
       from: 'failed machine',
       to: 'controller manager',
       label: 'no lease',
-      text: 'The kubelet no longer renews its lease. After 50 seconds, the controller manager marks the node as not ready.',
+      text: 'The kubelet no longer renews its lease. After 50 seconds, the controller manager marks the node as NotReady.',
     },
     {
       at: 'controller manager',
       label: 'delete',
-      text: 'The controller manager deletes each pod of that node when its toleration has run out, by default after five minutes, and creates a new one.',
+      text: 'The controller manager evicts each pod of that node when its toleration expires, by default after five minutes, and creates a new one.',
     },
     {
       from: 'controller manager',
       to: 'scheduler',
       label: 'new pods',
-      text: 'The scheduler chooses a machine that works.',
+      text: 'The scheduler chooses a healthy node.',
     },
     {
       from: 'scheduler',

@@ -4,7 +4,7 @@ import { sequence } from './sequence.ts';
 export const servicePacket = sequence({
   title: 'A packet for a Service reaches one of its pods',
   caption:
-    "A request to `web`, a Service with two pods that you'll create on the last page of this chapter. The addresses are from our lab.",
+    "A request to `web`, a Service with two pods that you'll create later in this chapter. The addresses are from our lab.",
   parts: ['a pod', 'the kernel', 'a pod of `web`'],
   values: {
     service: {
@@ -42,13 +42,13 @@ export const servicePacket = sequence({
       from: 'a pod of `web`',
       to: 'the kernel',
       label: 'from {chosen}',
-      text: 'The kernel remembers the change and reverses it for the answer.',
+      text: 'Connection tracking records the change and reverses it for the reply.',
     },
     {
       from: 'the kernel',
       to: 'a pod',
       label: 'from {service}',
-      text: 'The answer seems to come from the Service. Later packets skip the rules and go to the same pod.',
+      text: 'The reply appears to come from the Service. Later packets skip the rules and go to the same pod.',
     },
   ],
 });

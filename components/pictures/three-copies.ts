@@ -2,9 +2,9 @@ import type { Network } from './network.ts';
 
 /** Where Ceph keeps three objects, with three machines and with four. */
 export const threeCopies: Network = {
-  title: 'Each of three machines has a copy of each object',
+  title: 'Each of three machines has a replica of each object',
   caption:
-    'A client writes to the marked copy, the primary. That OSD passes the write on to the other two, and confirms it when all three have stored it.',
+    'A client writes to the marked replica, the primary. That OSD passes the write on to the other two, and acknowledges it when all three have stored it.',
   name: 'your network',
   below: [
     { name: 'n1', text: 'one disk, with its OSD', holds: [{ marked: 'object A' }, 'object B', 'object C'] },
@@ -14,8 +14,8 @@ export const threeCopies: Network = {
 };
 
 export const fourMachines: Network = {
-  title: 'Four machines share three copies of each object',
-  caption: 'Each object still has three copies. The marked ones have moved to the new disk.',
+  title: 'Four machines share three replicas of each object',
+  caption: 'Each object still has three replicas. The marked ones have moved to the new disk.',
   name: 'your network',
   below: [
     { name: 'n1', text: 'all roles', holds: ['object B', 'object C', 'object D'] },

@@ -2,23 +2,26 @@ import type { Tracks } from './tracks.ts';
 
 /** The order of an upgrade on three machines, and of its way back. */
 export const upgradeOrder: Tracks = {
-  title: 'Three machines go up by a minor version, and back',
+  title: 'The order of a minor upgrade and of its rollback, on three machines',
   tracks: [
     {
-      name: 'Up',
+      name: 'Upgrade',
       stations: [
-        { part: 'etcd', text: 'One member after the other, so two always have the majority.' },
-        { part: 'API servers', text: 'One after the other. Each first gives the API’s address away.' },
+        { part: 'etcd', text: 'One member at a time, so the other two keep the quorum.' },
+        { part: 'API servers', text: 'One at a time. Each first releases the virtual IP.' },
         { part: 'controllers', text: 'They follow when no older API server is left.' },
-        { part: 'kubelets', text: 'Each node is drained, restarts its kubelet, and takes pods again.' },
+        { part: 'kubelets', text: 'Each node is drained, restarts its kubelet, and is uncordoned.' },
       ],
     },
     {
-      name: 'Back',
+      name: 'Rollback',
       stations: [
-        { part: 'kubelets', text: 'They go first, because none may be newer than an API server.' },
-        { part: 'controllers', text: 'The same rule holds for them.' },
-        { part: 'etcd', text: 'Only by a patch. A minor version has no way back.' },
+        {
+          part: 'kubelets',
+          text: 'They go first, because the version skew policy allows none to be newer than an API server.',
+        },
+        { part: 'controllers', text: 'The same rule applies.' },
+        { part: 'etcd', text: 'Only a patch release can be rolled back, not a minor version.' },
         { part: 'API servers', text: 'They go last.' },
       ],
     },

@@ -9,7 +9,7 @@ export const volumeBackup = sequence({
       from: 'volume',
       to: 'snapshot',
       label: 'freeze',
-      text: 'Ceph keeps the volume as it is at this moment. The pod goes on writing.',
+      text: 'Ceph keeps the volume as it is at this moment. The pod keeps writing.',
     },
     {
       from: 'snapshot',

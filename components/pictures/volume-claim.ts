@@ -2,14 +2,14 @@ import { sequence } from './sequence.ts';
 
 /** How a claim becomes a directory that a pod can use. */
 export const volumeClaim = sequence({
-  title: 'A claim becomes a volume',
+  title: 'A PersistentVolumeClaim gets its volume',
   parts: ['API server', 'provisioner', 'helper pod', 'kubelet'],
   steps: [
     {
       from: 'API server',
       to: 'provisioner',
       label: 'claim',
-      text: 'The provisioner watches claims and learns of yours.',
+      text: 'The provisioner watches PersistentVolumeClaims and sees yours.',
     },
     {
       from: 'provisioner',
@@ -20,13 +20,13 @@ export const volumeClaim = sequence({
     {
       at: 'helper pod',
       label: 'directory',
-      text: 'The script creates a directory in `/var/lib/shared/volumes` and sets its quota to the size that you claimed.',
+      text: 'The script creates a directory in `/var/lib/shared/volumes` and sets its quota to the size you requested.',
     },
     {
       from: 'provisioner',
       to: 'API server',
       label: 'volume',
-      text: 'The provisioner creates the volume object, and the claim is bound to it.',
+      text: 'The provisioner creates the PersistentVolume, and the claim is bound to it.',
     },
     {
       at: 'kubelet',

@@ -31,7 +31,9 @@ async function fillTitle(): Promise<void> {
 async function fillPage(section: HTMLElement): Promise<void> {
   const { page, url } = await fetchPage(`${section.id}/`);
   section.append(...page.querySelectorAll('main .opener, main .sl-markdown-content'));
-  for (const extra of section.querySelectorAll('.definition, .reading-only, .sl-anchor-link, .copy'))
+  for (const extra of section.querySelectorAll(
+    '.definition, .reading-only, .sl-anchor-link, .copy, .routes details',
+  ))
     extra.remove();
   for (const details of section.querySelectorAll('details')) details.open = true;
   for (const image of section.querySelectorAll('img')) {

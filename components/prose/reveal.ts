@@ -1,16 +1,34 @@
-/** Opens the folds around whatever a link or the browser's search leads to. */
+/** Opens the folds around whatever a link or a search leads to. */
+const FOUND = 'kfs.found';
+
 function revealTarget(): void {
   const target = document.querySelector(':target');
-  const fold = target?.closest<HTMLDetailsElement>('.kfs-folded');
+  const fold = target?.parentElement?.closest('details');
   if (!fold || fold.open) return;
   fold.open = true;
   target?.scrollIntoView();
 }
 
-addEventListener('hashchange', revealTarget);
-addEventListener('load', revealTarget);
+/** For a hit of the book's search, which may be on this page or on the next one. */
+export function revealWords(words: string[]): void {
+  sessionStorage.setItem(FOUND, JSON.stringify(words));
+  openFoldsWith(words);
+}
 
-// The search scrolls a folded line of code to show the match in it.
+function openFoldsWith(words: string[]): void {
+  if (words.length === 0) return;
+  for (const fold of document.querySelectorAll<HTMLDetailsElement>('.kfs-folded'))
+    if (words.every(word => fold.textContent.includes(word))) fold.open = true;
+}
+
+addEventListener('hashchange', revealTarget);
+addEventListener('load', () => {
+  revealTarget();
+  openFoldsWith(JSON.parse(sessionStorage.getItem(FOUND) ?? '[]'));
+  sessionStorage.removeItem(FOUND);
+});
+
+// The browser's search scrolls a folded line of code to show the match in it.
 addEventListener(
   'scroll',
   ({ target }) => {

@@ -32,6 +32,8 @@ export interface Hit extends Excerpt {
 export interface Found {
   /** Words that the book doesn't contain. The hits are for the others. */
   unknown: string[];
+  /** Words that were left out, because no page has them together with the others. */
+  dropped: string[];
   /** Each fetches its text when it's called. */
   hits: (() => Promise<Hit>)[];
 }
@@ -57,12 +59,12 @@ export async function find(
 ): Promise<Found> {
   const rows = matchTroubles(troubles, query).map(({ id, seen, means }) => async () => ({
     url: `${base}trouble/#${id}`,
-    title: 'When something is wrong',
+    title: 'Troubleshooting',
     section: plainText(seen),
     excerpt: plainText(means).replaceAll('&', '&amp;').replaceAll('<', '&lt;'),
   }));
-  const { unknown, hits } = await findWords(pagefind, query);
-  return { unknown: rows.length > 0 ? [] : unknown, hits: [...rows, ...hits] };
+  const found = await findWords(pagefind, query);
+  return rows.length > 0 ? { unknown: [], dropped: [], hits: [...rows, ...found.hits] } : found;
 }
 
 async function findWords(pagefind: Pagefind, query: string): Promise<Found> {
@@ -76,8 +78,10 @@ async function findWords(pagefind: Pagefind, query: string): Promise<Found> {
   const words = telling.length > 0 ? telling : typed;
   const known = await Promise.all(words.map(word => isPhrase || isInBook(pagefind, word)));
   const unknown = words.filter((_, index) => !known[index]);
-  if (unknown.length === words.length) return { unknown, hits: [] };
-  const subject = words.filter((_, index) => known[index]).join(' ');
+  if (unknown.length === words.length) return { unknown, dropped: [], hits: [] };
+  const wanted = words.filter((_, index) => known[index]);
+  const kept = isPhrase ? wanted : await mostWordsTogether(pagefind, wanted);
+  const subject = kept.join(' ');
   const [defined, headed, found] = await Promise.all([
     pagefind.search(null, { filters: { term: subject } }),
     typed.length > 1 && !isPhrase ? withHeading(pagefind, typed.join(' ')) : [],
@@ -87,7 +91,18 @@ async function findWords(pagefind: Pagefind, query: string): Promise<Found> {
   const hits = [...results.values()].map(
     same => async () => hitOf(await Promise.all(same.map(result => result.data())), typed.join(' ')),
   );
-  return { unknown, hits };
+  return { unknown, dropped: wanted.filter(word => !kept.includes(word)), hits };
+}
+
+/** Pagefind needs all words on one page. If no page has them, the rarest words are kept, because they say the most. */
+async function mostWordsTogether(pagefind: Pagefind, words: string[]): Promise<string[]> {
+  const pagesWith = async (some: string[]) => (await pagefind.search(some.join(' '))).results.length;
+  if (words.length < 2 || (await pagesWith(words)) > 0) return words;
+  const counted = await Promise.all(words.map(async word => ({ word, pages: await pagesWith([word]) })));
+  const kept: string[] = [];
+  for (const { word } of counted.sort((a, b) => a.pages - b.pages))
+    if ((await pagesWith([...kept, word])) > 0) kept.push(word);
+  return words.filter(word => kept.includes(word));
 }
 
 /** The pages on which a heading contains these very words. Pagefind gives a heading little more weight than text. */

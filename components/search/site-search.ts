@@ -1,6 +1,7 @@
 /** The search dialog. Its field is part of the page, so it takes the keyboard before the index has loaded. */
 import type { Trouble } from '../../runner/book/manifest.ts';
 import { h, setText, show } from '../browser/dom.ts';
+import { revealWords } from '../prose/reveal.ts';
 import { type Found, find, type Hit, type Pagefind, RANKING } from './find.ts';
 
 const AT_ONCE = 8;
@@ -31,6 +32,8 @@ class SiteSearch extends HTMLElement {
       else this.#open();
     });
     this.#dialog.addEventListener('click', ({ target }) => {
+      const marks = (target as Element).closest('a')?.querySelectorAll('mark');
+      if (marks) revealWords([...marks].map(mark => mark.textContent));
       if (target === this.#dialog || (target as Element).closest('a, [data-close-modal]'))
         this.#dialog.close();
     });
@@ -114,7 +117,9 @@ class SiteSearch extends HTMLElement {
   }
 }
 
-function summary({ unknown, hits }: Found, query: string): string {
+function summary({ unknown, dropped, hits }: Found, query: string): string {
+  if (dropped.length > 0 && hits.length > 0)
+    return `No page has all these words. These results are without ${[...unknown, ...dropped].map(word => `“${word}”`).join(', ')}.`;
   if (unknown.length > 0) {
     const rest = hits.length > 0 ? ' These results are for the other words.' : '';
     return `The book doesn’t contain ${unknown.map(word => `“${word}”`).join(' or ')}.${rest}`;

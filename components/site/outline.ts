@@ -32,6 +32,8 @@ export interface ShownPart {
 
 export interface ShownOutline {
   title: string;
+  /** The address of the published book. */
+  site?: string;
   parts: ShownPart[];
 }
 

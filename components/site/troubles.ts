@@ -1,4 +1,4 @@
-/** What the page When something is wrong lists, and what the search compares a pasted message with. */
+/** What the page Troubleshooting lists, and what the search compares a pasted message with. */
 import type { Manifest, Trouble } from '../../runner/book/manifest.ts';
 import { ALERT_KINDS, runsOnWorkstation } from '../../runner/cluster/health/alert-kinds.ts';
 
@@ -15,7 +15,7 @@ export function troublesIn({ chapters, troubles: rows = [] }: Manifest): Trouble
     page: page.path.split('/#')[0]!,
     title: 'Alerts',
     seen: [{ text: `BAD ${name === 'machine' ? 'machine-n2' : name}`, code: true }],
-    means: [{ text: `${means} ${canWait ? 'It can wait until morning.' : 'Look now.'}` }],
+    means: [{ text: `${means} ${canWait ? 'It can wait until morning.' : 'This is urgent.'}` }],
     todo: [
       { text: `On the ${runsOnWorkstation(command) ? 'workstation' : 'machine'}, run ` },
       { text: command, code: true },

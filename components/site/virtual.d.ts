@@ -2,6 +2,7 @@ declare module 'virtual:book' {
   export const outline: import('./outline.ts').ShownOutline;
   /** Where a chapter's first page sends whoever asks it for an anchor that another page of the chapter has. */
   export const moved: import('./moved.ts').MovedAnchors;
+  export const cover: import('./cover.ts').CoverFacts;
   export const routes: Omit<import('../../runner/book/manifest.ts').Route, 'steps'>[];
   export const troubles: import('./troubles.ts').Troubles;
   export const glossary: import('../../runner/book/glossary.ts').GlossaryTerm[];

@@ -50,4 +50,8 @@ test('of this book, the unit of etcd and the digests that are sent for it are am
   const paths = writtenFiles(await compileBook(CHECKOUT)).machine.map(({ path }) => path);
   for (const path of ['/etc/systemd/system/etcd.service', '/etc/kfs/etcd.SHA256SUMS'])
     assert.ok(paths.includes(path), path);
+  assert.deepEqual(
+    paths.filter(path => /\$(?!\{?KFS_)/.test(path)),
+    [],
+  );
 });

@@ -38,12 +38,16 @@ export function placeOf(step: Step, chapters: Chapter[]): StepPlace {
   return { step: step.id, href: `${step.page}/#step-${step.id}`, chapter: chapter?.title ?? step.chapter };
 }
 
+/** A step's own shell variable means nothing outside that step. */
+const OWN_VARIABLE = /\$(?:\{(?!KFS_)[^}]*\}|[a-z]\w*)/g;
+
 function add(rows: Map<string, FileRow>, file: Rights & { path: string }, place: StepPlace): void {
-  const row = rows.get(file.path) ?? { path: file.path, rights: [], steps: [] };
+  const path = file.path.replace(OWN_VARIABLE, '…');
+  const row = rows.get(path) ?? { path, rights: [], steps: [] };
   const rights = rightsOf(file);
   if (!row.rights.includes(rights)) row.rights.push(rights);
   if (!row.steps.some(({ step }) => step === place.step)) row.steps.push(place);
-  rows.set(file.path, row);
+  rows.set(path, row);
 }
 
 type Rights = { mode: string; owner: string; group: string };

@@ -156,6 +156,7 @@ export interface Route {
   lab?: boolean;
   /** In reading order. */
   steps: string[];
+  pages: string[];
   allowMs: number;
 }
 
@@ -169,7 +170,7 @@ export interface Span {
 
 /** A row of a table What can go wrong. */
 export interface Trouble {
-  /** Its anchor on the page When something is wrong. */
+  /** Its anchor on the page Troubleshooting. */
   id: string;
   page: string;
   /** Of the page. */

@@ -25,7 +25,15 @@ export function routeOf(written: NonNullable<Settings['routes']>[number], book: 
     .flatMap(chapter => chapter.pages)
     .filter(page => used.has(page.slug) || page.steps.length === 0);
   const allowMs = parseDuration(allow) ?? pages.reduce((sum, page) => sum + (page.allowMs ?? 0), 0);
-  return { name, title, about, ...(lab && { lab }), steps: steps.map(({ id }) => id), allowMs };
+  return {
+    name,
+    title,
+    about,
+    ...(lab && { lab }),
+    steps: steps.map(({ id }) => id),
+    pages: pages.map(({ slug }) => slug),
+    allowMs,
+  };
 }
 
 export function routeNamed({ routes = [] }: Pick<Manifest, 'routes'>, name: string): Route {

@@ -49,7 +49,7 @@ export function showLive(host: HTMLElement, base: string): () => void {
   const again = () => void look();
   const timer = setInterval(again, POLL_MS);
   const undo = store.on('link', state => {
-    if (state !== 'on') setText(notice, 'The runner isn’t connected, so this page can’t ask the machines.');
+    if (state !== 'on') setText(notice, 'The runner isn’t connected, so this page can’t query the machines.');
     again();
   });
   document.addEventListener('visibilitychange', again);
@@ -63,7 +63,7 @@ export function showLive(host: HTMLElement, base: string): () => void {
 
 const noPlan = (base: string) => [
   store.planProblem
-    ? 'Your plan has a mistake. Correct it on the page '
+    ? 'Your plan has an error. Correct it under '
     : 'Your machines appear here once you have a ',
   h('a', { href: `${base}plan/` }, store.planProblem ? 'Plan' : 'plan'),
   '.',

@@ -55,7 +55,7 @@ function conditionOf({ state, joining, lab, status }: MachineHealth): {
 } {
   if (joining) return { words: 'joining', tone: 'plain' };
   if (state === 'planned') return { words: 'not installed', tone: 'plain' };
-  if (state === 'asking') return { words: 'asking', tone: 'plain' };
+  if (state === 'asking') return { words: 'checking', tone: 'plain' };
   if (state === 'answers')
     return status?.rows.some(({ ok }) => !ok)
       ? { words: 'unhealthy', tone: 'bad' }

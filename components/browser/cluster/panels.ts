@@ -46,7 +46,7 @@ export function changesPanel({ changes, machines }: Health, clock: (at: number) 
 }
 
 const SHAPES = { ok: 'done', attention: 'drifted', asking: 'running', later: 'todo' } as const;
-const WORDS = { ok: 'fine', attention: 'needs attention', asking: 'asking', later: 'not built yet' };
+const WORDS = { ok: 'healthy', attention: 'needs attention', asking: 'checking', later: 'not built yet' };
 
 /** What the book has built comes first, newest chapter first. The rest follows in the book's order. */
 export function partsPanel({ parts }: Health, base: string, now: number): HTMLElement {
@@ -64,10 +64,10 @@ export function partsPanel({ parts }: Health, base: string, now: number): HTMLEl
         state === 'later' ? title : link(title),
         h('span', { class: 'sr-only' }, `: ${WORDS[state]}`),
       ),
-      state === 'later' && h('p', {}, 'Comes with ', link(chapter.title), '.'),
+      state === 'later' && h('p', {}, 'You build it in ', link(chapter.title), '.'),
       ...lines.map(line => h('p', {}, line)),
       asOf !== undefined && h('p', { class: 'cluster-heard' }, `The last response came ${age(now - asOf)}.`),
     );
   };
-  return panel('parts', 'Parts', h('ul', {}, ...[...built, ...later].map(item)));
+  return panel('parts', 'Components', h('ul', {}, ...[...built, ...later].map(item)));
 }

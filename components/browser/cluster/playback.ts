@@ -1,6 +1,7 @@
 /** Plays what `kfs health --record` wrote, with the same view as the live page. */
 import type { Recording } from '../../../runner/protocol/messages.ts';
 import { h, setText } from '../dom.ts';
+import { type Caption, captionsOf } from './captions.ts';
 import { momentOf } from './moments.ts';
 import { minutes } from './times.ts';
 import { ClusterView } from './view.ts';
@@ -21,7 +22,7 @@ export function playRecording(host: HTMLElement, base: string, hasRunner: boolea
       const view = new ClusterView(base, undefined, recording.first.at);
       host.replaceChildren(
         about(recording, base, hasRunner),
-        controls(recording, view, ended.signal),
+        ...controls(recording, view, base, ended.signal),
         view.element,
       );
     })
@@ -34,7 +35,7 @@ const about = ({ first }: Recording, base: string, hasRunner: boolean) =>
     'p',
     { class: 'cluster-about' },
     h('strong', {}, 'This is a recording'),
-    ` of ${first.machines.length} lab machines, one of which loses its power. You’ll get this cluster in `,
+    ` of ${first.machines.length} lab machines, one of which loses power. You’ll build this cluster in `,
     h('a', { href: `${base}many-machines/scale-out/` }, 'Scale out'),
     '. ',
     ...(hasRunner
@@ -42,7 +43,7 @@ const about = ({ first }: Recording, base: string, hasRunner: boolean) =>
       : ['With the runner, this page shows your own cluster, and you pull the lab’s cables yourself.']),
   );
 
-function controls(recording: Recording, view: ClusterView, signal: AbortSignal): HTMLElement {
+function controls(recording: Recording, view: ClusterView, base: string, signal: AbortSignal): HTMLElement[] {
   const start = recording.first.at;
   const length = Math.ceil(((recording.frames.at(-1)?.at ?? start) - start) / 1000);
   const play = h('button', { type: 'button', class: 'kfs-button primary' });
@@ -53,6 +54,11 @@ function controls(recording: Recording, view: ClusterView, signal: AbortSignal):
   let seconds = 0;
   let isPlaying = !matchMedia('(prefers-reduced-motion: reduce)').matches;
 
+  const captions = captionsPanel(captionsOf(recording), base, second => {
+    isPlaying = false;
+    moveTo(second);
+  });
+
   const moveTo = (wanted: number) => {
     seconds = Math.min(wanted, length);
     if (seconds === length) isPlaying = false;
@@ -60,6 +66,7 @@ function controls(recording: Recording, view: ClusterView, signal: AbortSignal):
     position.setAttribute('aria-valuetext', minutes(seconds * 1000));
     setText(time, `${minutes(seconds * 1000)} / ${minutes(length * 1000)}`);
     setText(play, isPlaying ? 'Pause' : seconds === length ? 'Play again' : 'Play');
+    captions.show(seconds);
     view.show(momentOf(recording, start + seconds * 1000));
   };
   play.addEventListener('click', () => {
@@ -75,7 +82,7 @@ function controls(recording: Recording, view: ClusterView, signal: AbortSignal):
   }, TICK_MS);
   signal.addEventListener('abort', () => clearInterval(timer));
   moveTo(0);
-  return h(
+  const bar = h(
     'div',
     { class: 'kfs-replay-bar', role: 'group', 'aria-label': 'Recording' },
     play,
@@ -83,4 +90,32 @@ function controls(recording: Recording, view: ClusterView, signal: AbortSignal):
     time,
     speed,
   );
+  return [bar, captions.element];
+}
+
+/** All texts share one place, so that the drawing below doesn't jump when the caption changes. */
+function captionsPanel(captions: Caption[], base: string, pauseAt: (second: number) => void) {
+  const items = captions.map(({ second, title, text, see }) => ({
+    button: h(
+      'button',
+      { type: 'button', onclick: () => pauseAt(second) },
+      h('span', {}, minutes(second * 1000)),
+      ` ${title}`,
+    ),
+    words: h('p', {}, text, ...(see ? [' See ', h('a', { href: base + see.path }, see.title), '.'] : [])),
+  }));
+  const element = h(
+    'section',
+    { class: 'cluster-captions', 'aria-label': 'Captions' },
+    h('ol', {}, ...items.map(({ button }) => h('li', {}, button))),
+    h('div', {}, ...items.map(({ words }) => words)),
+  );
+  const show = (seconds: number): void => {
+    const current = captions.findLastIndex(({ second }) => second <= seconds);
+    for (const [index, { button, words }] of items.entries()) {
+      button.ariaCurrent = index === current ? 'step' : null;
+      words.style.visibility = index === current ? '' : 'hidden';
+    }
+  };
+  return { element, show };
 }

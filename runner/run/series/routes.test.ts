@@ -41,6 +41,8 @@ test('a short route has its goal, and neither drills nor lessons that it can do 
   const [quick, home] = [routeNamed(manifest, 'see-it-work'), routeNamed(manifest, 'home-server')];
   assert.equal(quick.steps.at(-1), 'node-by-name');
   for (const id of ['apps-news', 'backup-first', 'alerts-timer']) assert.ok(home.steps.includes(id), id);
+  for (const page of ['renewal', 'upgrades', 'restoring-everything', 'the-year'])
+    assert.ok(home.pages.includes(`living-with-it/${page}`), page);
   for (const id of ['etcd-power-cut', 'ceph-crush', 'backup-power-cut', 'apps-hello', 'scale-nodes'])
     assert.ok(![...quick.steps, ...home.steps].includes(id), id);
 });

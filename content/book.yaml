@@ -4,6 +4,8 @@
 title: Kubernetes From Scratch
 # Where the book is published, for the clone command and the edit links. Without it, the site offers an archive.
 # repository: https://HOST/OWNER/NAME
+# The address of the published site. Most services show the picture of a shared link only if it's set.
+# site: https://HOST/PATH
 # Where `kfs build --with-software` has published the built software. Without it, readers build from source.
 # releases: https://HOST/PATH/releases
 # The steps that commands run: `kfs install` for a new machine's config, and `kfs plan remove`.

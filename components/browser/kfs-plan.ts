@@ -177,7 +177,9 @@ export class KfsPlan extends HTMLElement {
         const card = this.querySelectorAll('.kfs-machine-card')[index];
         card?.append(diskNotes(notes));
         card?.querySelector('input')?.focus();
-        announce(`${name} now has the network interface and disks from the report. Check them, and save the plan.`);
+        announce(
+          `${name} now has the network interface and disks from the report. Check them, and save the plan.`,
+        );
       }),
     );
   }

@@ -1,7 +1,7 @@
 /** A step that most readers don't need yet is folded to one line, which says when it applies. */
 import type { Step } from '../../runner/book/manifest.ts';
-import { pieces } from '../site/pieces.ts';
 import { element, type PageNode, text } from './nodes.ts';
+import { pieces } from './pieces.ts';
 
 /** The attributes of `<Fold>`. */
 export interface Fold {

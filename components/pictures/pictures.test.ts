@@ -5,7 +5,7 @@ import { dirname, join, resolve } from 'node:path';
 import { describe, it } from 'node:test';
 import { readOutline } from '../../runner/book/compile.ts';
 import { recordSchema } from '../../runner/publish/record-file.ts';
-import { pieces } from '../site/pieces.ts';
+import { pieces } from '../build/pieces.ts';
 import { fill } from './recorded.ts';
 import type { Sequence } from './sequence.ts';
 

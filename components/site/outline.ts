@@ -56,6 +56,7 @@ export function shownOutline({ outline, manifest }: CompiledBook): ShownOutline 
   };
   return {
     title: titleOfBook(outline),
+    ...(outline.site && { site: outline.site }),
     parts: outline.parts.map(part => ({
       slug: part.slug,
       title: typographic(part.title),

@@ -4,7 +4,7 @@
  */
 import { defineMdastPlugin } from 'satteri';
 import { findTerm, type GlossaryTerm } from '../../runner/book/glossary.ts';
-import { pieces } from './pieces.ts';
+import { pieces } from '../build/pieces.ts';
 
 const GLOSSARY = '/appendices/glossary/';
 

@@ -33,6 +33,7 @@ export interface Outline {
   /** The text of `book.yaml`, with its positions. */
   source?: Source;
   repository?: Repository;
+  site?: string;
   findings: Finding[];
 }
 
@@ -52,6 +53,7 @@ export function outlineFromYaml(yaml: string, file: string, files: readonly stri
   return {
     title: settings.title,
     ...(repository && { repository }),
+    ...(settings.site && { site: settings.site }),
     settings,
     source,
     parts,

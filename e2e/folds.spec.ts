@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { compileBook } from '../runner/book/compile.ts';
-import { expect, expectAccessible, rowOf, test } from './support/test.ts';
+import { expect, expectAccessible, prove, rowOf, test } from './support/test.ts';
 
 test.use({
   of: 'folds',
@@ -26,6 +26,7 @@ test('a folded step is one line that says when it applies, until it is linked or
   await expect(page.locator('.kfs-folded > summary')).toHaveText([
     'Rejoin Only if you replace a machine',
     'peers Only if your cluster has several machines',
+    'A long script One step to run',
   ]);
   await expect(page.getByText('The new machine joins the others.')).toBeHidden();
   await expect(step(page, 'peers')).toBeHidden();
@@ -66,6 +67,14 @@ test('a repeated hardening block shows only its differences, but is copied and s
   expect((await page.evaluate(() => navigator.clipboard.readText())).trimEnd()).toBe(text);
   await unit.getByLabel('10 lines of systemd hardening, as in the step first-unit').click();
   expect(await height('ProtectHome')).toBeGreaterThan(10);
+});
+
+test('a fold opens when its step is the next to do', async ({ page, runner }) => {
+  await page.goto(runner.at(PAGE));
+  await connected(page);
+  await expect(step(page, 'script')).toBeHidden();
+  await prove(page, 'before-the-script');
+  await expect(step(page, 'script')).toBeVisible();
 });
 
 test('a fold opens when its step fails, and when the plan gets a second machine', async ({

@@ -1,17 +1,30 @@
-/** Opens a folded step when it applies to the reader's plan, runs, or needs attention. */
+/** Opens a folded step when it applies to the reader's plan, is the next to do, runs, or needs attention. */
 import type { Cell } from '../../runner/protocol/messages.ts';
 import { store } from './store.ts';
 
 const isQuiet = ({ status }: Cell): boolean => ['todo', 'done', 'skipped'].includes(status);
 
+const stepsIn = (parent: ParentNode): string[] =>
+  [...parent.querySelectorAll<HTMLElement>('kfs-step')].map(step => step.dataset.step ?? '');
+
+/** The steps below it can't run until it has. */
+function isAwaited(id: string): boolean {
+  const step = store.step(id);
+  if (!step || step.kind === 'show' || step.asked || step.lesson || step.drill || step.byHand || step.either)
+    return false;
+  return store.cellsOf(id).some(({ status }) => !['done', 'skipped'].includes(status));
+}
+
 export function watchFolds(): void {
+  const page = stepsIn(document);
   for (const fold of document.querySelectorAll<HTMLDetailsElement>('.kfs-folded')) {
-    const steps = [...fold.querySelectorAll<HTMLElement>('kfs-step')].map(step => step.dataset.step ?? '');
+    const steps = stepsIn(fold);
     let before = '';
     const update = (): void => {
       const cells = steps.flatMap(id => store.cellsOf(id));
       const reasons = [
         ...('byPlan' in fold.dataset && cells.length > 0 ? ['plan'] : []),
+        ...(steps.includes(page.find(isAwaited) ?? '') ? ['next'] : []),
         ...cells.filter(cell => !isQuiet(cell)).map(({ status }) => status),
       ].join();
       // Only news opens it, so that it stays closed after the reader has closed it.

@@ -38,6 +38,7 @@ test('the condition follows from the steps, if they share one', () => {
     'T Only if your cluster has several machines (plan)',
   ]);
   assert.deepEqual(fold(several + show('d')), ['T']);
+  assert.deepEqual(fold('```sh gate="g" on="first"\nid\n```\n\n'), ['T One step to run']);
   assert.throws(() => render('<Fold>\n\ntext\n\n</Fold>\n'), /chapter\.mdx:1: this fold has no title/);
 });
 

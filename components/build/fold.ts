@@ -28,19 +28,24 @@ export const foldsByItself = (step: Step, page: readonly Step[]): boolean =>
 export function foldElement({ title, when }: Fold, steps: readonly Step[], content: PageNode[]): PageNode {
   const [shared, ...others] = new Set(steps.map(conditionOf));
   const condition = when ?? (others.length === 0 ? shared : undefined);
+  // A reader who pastes the steps must not take a fold without a condition for an aside.
+  const note = condition ? `Only if ${condition}` : requiredWords(steps);
   return element(
     'details',
     { class: 'kfs-folded', ...(condition === SEVERAL && !when && { 'data-by-plan': '' }) },
     [
       element('summary', {}, [
         element('span', { class: 'kfs-folded-title' }, inline(title)),
-        ...(condition
-          ? [text(' '), element('span', { class: 'kfs-folded-when' }, inline(`Only if ${condition}`))]
-          : []),
+        ...(note ? [text(' '), element('span', { class: 'kfs-folded-when' }, inline(note))] : []),
       ]),
       ...content,
     ],
   );
+}
+
+function requiredWords(steps: readonly Step[]): string {
+  const { length } = steps.filter(step => step.kind !== 'show' && !step.asked && !step.lesson && !step.drill);
+  return length === 0 ? '' : length === 1 ? 'One step to run' : `${length} steps to run`;
 }
 
 const inline = (words: string): PageNode[] =>

@@ -56,7 +56,7 @@ export function shownOutline({ outline, manifest }: CompiledBook): ShownOutline 
   };
   return {
     title: titleOfBook(outline),
-    ...(outline.site && { site: outline.site }),
+    ...(outline.settings.site && { site: outline.settings.site }),
     parts: outline.parts.map(part => ({
       slug: part.slug,
       title: typographic(part.title),

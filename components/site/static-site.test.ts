@@ -13,6 +13,7 @@ import { compileBook, readBook } from '../../runner/book/compile.ts';
 import { chromiumPath } from '../../runner/publish/pdf/chromium-path.ts';
 import { publishSite } from '../../runner/publish/publish-site.ts';
 import { CHECKOUT } from '../../runner/state.ts';
+import { STANDARD_TERMS } from '../search/testing/standard-terms.ts';
 
 const BASE = '/book/';
 const CHROMIUM = chromiumPath();
@@ -110,6 +111,19 @@ test('a reader can get the runner, and look up every command and field', () => {
     assert.ok(hasAnchor(html('appendices/reference'), `#${id}`), id);
 });
 
+test('the cover shows the version, a step with its recorded output, and a picture for shared links', () => {
+  const html = readFileSync(join(site, 'index.html'), 'utf8');
+  assert.match(html, /<span[^>]*>Kubernetes 1\.\d+\.\d+</);
+  assert.match(html, /<samp[^>]*>kube-apiserver: OK/);
+  assert.ok(fileOf(/property="og:image" content="([^"]*)"/.exec(html)?.[1] ?? ''));
+});
+
+test('recorded output keeps its indentation', () =>
+  assert.match(
+    readFileSync(join(site, 'one-machine/etcd-data/index.html'), 'utf8'),
+    /\{\n {2}(&quot;|")revision/,
+  ));
+
 test('previous and next lead through the whole book in its order', async () => {
   const manifest = await compileBook(CHECKOUT);
   const order = ['outline', ...manifest.chapters.flatMap(chapter => chapter.pages.map(page => page.slug))];
@@ -149,23 +163,42 @@ test('the search finds a command’s option and leads to it under the sub-path',
   await page.close();
 });
 
+/** Where the hits of the open search lead, below the base. */
+async function hitsFor(page: Page, query: string): Promise<string[]> {
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('combobox').fill('');
+  await dialog.getByRole('status').filter({ hasText: /\S/ }).waitFor({ state: 'detached' });
+  await dialog.getByRole('combobox').fill(query);
+  await dialog.getByRole('status').filter({ hasText: /\S/ }).waitFor();
+  const links = await dialog
+    .getByRole('option')
+    .evaluateAll(all => all.map(each => each.getAttribute('href')));
+  return links.map(link => link?.slice(BASE.length) ?? '');
+}
+
 test('the search answers a newcomer’s questions', { skip: noBrowser }, async () => {
   const page = await open(`${BASE}before/rules/`);
   await page.keyboard.press('Control+k');
-  const dialog = page.getByRole('dialog');
-  const best = async (query: string) => {
-    await dialog.getByRole('combobox').fill(query);
-    await dialog.getByRole('status').getByText(query).waitFor();
-    const links = await dialog
-      .getByRole('option')
-      .evaluateAll(all => all.map(each => each.getAttribute('href')));
-    return links.slice(0, 5).map(link => link?.slice(BASE.length));
-  };
+  const best = async (query: string) => (await hitsFor(page, query)).slice(0, 5);
   assert.equal((await best('what is a pod'))[0], 'appendices/glossary/#pod');
   assert.ok((await best('add a machine')).some(link => link?.startsWith('many-machines/scale-out/')));
   assert.match((await best('replace a machine'))[0] ?? '', /replace-a-machine/);
   assert.deepEqual(await best('dachshund'), []);
   assert.match((await best("BAD machine-n3 doesn't answer"))[0] ?? '', /^trouble\/#alerts-/);
+  await page.close();
+});
+
+test('the search finds the page that teaches a standard term among its first three hits', {
+  skip: noBrowser,
+}, async () => {
+  const page = await open(`${BASE}before/rules/`);
+  await page.keyboard.press('Control+k');
+  const missed: string[] = [];
+  for (const [term, slug] of Object.entries(STANDARD_TERMS)) {
+    const hits = (await hitsFor(page, term)).slice(0, 3);
+    if (!hits.some(hit => hit.startsWith(`${slug}/`))) missed.push(`${term}: ${hits.join(' ')}`);
+  }
+  assert.deepEqual(missed, []);
   await page.close();
 });
 

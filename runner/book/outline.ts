@@ -33,7 +33,6 @@ export interface Outline {
   /** The text of `book.yaml`, with its positions. */
   source?: Source;
   repository?: Repository;
-  site?: string;
   findings: Finding[];
 }
 
@@ -53,7 +52,6 @@ export function outlineFromYaml(yaml: string, file: string, files: readonly stri
   return {
     title: settings.title,
     ...(repository && { repository }),
-    ...(settings.site && { site: settings.site }),
     settings,
     source,
     parts,

@@ -46,7 +46,6 @@ const bookSchema = fields({
   repository: text
     .refine(repositoryOf, 'a public address: https://HOST/OWNER/NAME, with #BRANCH unless that is main')
     .optional(),
-  site: text.regex(/^https?:\/\/\S+$/, 'a public address: https://HOST/PATH').optional(),
   releases: text.optional(),
   /** Where the book is published, for the picture in shared links. */
   site: text.regex(/^https:\/\/[^\s@?#]+$/, 'a public address: https://HOST/PATH').optional(),

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { compileBook } from '../book/compile.ts';
 import { bookFolder } from '../book/testing/books.ts';
 import { openFixture } from '../run/testing/runner-fixture.ts';
-import { readBookRecord, unrecordedSteps } from './book-record.ts';
+import { mergeRecords, readBookRecord, unrecordedSteps } from './book-record.ts';
 import { buildRecord } from './record-file.ts';
 
 test('a step is unrecorded until its present text and check have passed, unless it is marked as not run', async t => {
@@ -35,4 +35,20 @@ test('a step is unrecorded until its present text and check have passed, unless 
 test('a damaged record is named instead of being taken for an empty one, which would be overwritten', t => {
   const book = bookFolder(t, { 'content/record.json': '<<<<<<< HEAD' });
   assert.throws(() => readBookRecord(book), /record\.json can't be read/);
+});
+
+test('a record of a run without a plan leaves the versions as they were', () => {
+  const record = (versions: Record<string, string>) => ({
+    format: 1 as const,
+    recordedAt: '',
+    host: '',
+    versions,
+    steps: {},
+  });
+  const { versions } = mergeRecords(
+    { steps: [] } as never,
+    record({ KFS_VERSION_ETCD: '3.7.4' }),
+    record({}),
+  );
+  assert.deepEqual(versions, { KFS_VERSION_ETCD: '3.7.4' });
 });

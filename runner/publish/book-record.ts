@@ -32,5 +32,7 @@ export function mergeRecords(manifest: Manifest, older: RunRecord | undefined, f
   }
   const { unit } = older ?? {};
   const figures = (older?.figures ?? fresh.figures) && { ...older?.figures, ...fresh.figures };
-  return { ...older, ...fresh, ...(unit && { unit }), ...(figures && { figures }), steps };
+  // A run without a plan knows no versions.
+  const versions = { ...older?.versions, ...fresh.versions };
+  return { ...older, ...fresh, versions, ...(unit && { unit }), ...(figures && { figures }), steps };
 }

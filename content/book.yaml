@@ -74,7 +74,9 @@ included:
 # A step's former digest, with the one that does the same for every plan that the former accepted. Nothing becomes stale.
 equivalent:
   # ceph-osd, which can also take a partition of the system disk
-  9dca0357144a3a69609be46e3bc72fa3503795075435e7ffd83dd7fc8bb8986d: ced18facd5d03fb59ce36fd9009deafcc4b9284f0a6f2efdf921d407839de098
+  9dca0357144a3a69609be46e3bc72fa3503795075435e7ffd83dd7fc8bb8986d: 0be29ad99a765e2e59af254fa4c5ed4f4050b75b5bcfbbded4dbbc98101a653a
+  # ceph-osd, which refuses to erase a used disk that is named by its port
+  ced18facd5d03fb59ce36fd9009deafcc4b9284f0a6f2efdf921d407839de098: 0be29ad99a765e2e59af254fa4c5ed4f4050b75b5bcfbbded4dbbc98101a653a
   # ceph-lvm-locks, which enables the monitor that earlier images enabled themselves
   812bf12c0f6277e34b956a2dc4e0576e3682ddce29666f414175beea55a3d61e: 4a913d1200c3114a070af9c8d21dcb7ef077b238475557b9febb1c939f8df539
 parts:

@@ -94,6 +94,16 @@ test("no boot starts LVM's monitor before the book has made it wait for /run/loc
   assert.match(first.text, /RequiresMountsFor=\/run\/lock.*systemctl enable --now lvm2-monitor/s);
 });
 
+test('ceph-osd erases a used disk only under a name that no other disk can get', async () => {
+  const seen =
+    await isolated(`sudo() { case $* in *fsid) echo id;; *dump*) echo '{"osds":[]}';; *list*) echo {};; *zap*) echo erased;; esac; }
+lsblk() { echo ext4; }
+for KFS_DATA_DISKS in /dev/sdb /dev/disk/by-path/pci-0-ata-2 /dev/disk/by-serial/S1; do
+  (\n${stepById(book, 'ceph-osd').text}\n) | grep -o 'erased\\|has data on it'
+done`);
+  assert.deepEqual(seen, ['has data on it', 'has data on it', 'erased']);
+});
+
 for (const id of ['scale-gone', 'ceph-osd-former'])
   test(`${id} purges no disk while data is inactive or unfound`, async () => {
     const [, filter = ''] = /'(\.pg_summary[^']*)'/.exec(stepById(book, id).text) ?? [];

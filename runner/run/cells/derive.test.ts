@@ -132,6 +132,15 @@ test('a matrix of 200 steps by 10 machines is derived in well under a second', (
   assert.ok(Math.min(...taken) < 1000, `${taken.join(', ')} ms`);
 });
 
+test('a run of one equivalent text after another makes nothing stale', () => {
+  const present = chain().steps[0]!.digest;
+  const journal = new TestJournal({ ...chain(), equivalent: { oldest: present, former: present } });
+  journal.done('one', { digest: 'oldest' });
+  journal.done('two');
+  journal.done('one', { digest: 'former' });
+  assert.deepEqual([journal.status('one'), journal.status('two')], ['done', 'done']);
+});
+
 test('a former text that the book calls equivalent makes nothing stale, until the text changes again', () => {
   const statuses = (present: string) => {
     const journal = new TestJournal({ ...chain(), equivalent: { former: present } });

@@ -268,7 +268,8 @@ export class Cells {
 
   /** Whether a proof of the first digest holds for the second. */
   isSame(before: string, now: string): boolean {
-    return before === now || this.#sources.book.manifest.equivalent?.[before] === now;
+    const { equivalent = {} } = this.#sources.book.manifest;
+    return (equivalent[before] ?? before) === (equivalent[now] ?? now);
   }
 
   /** Whether a step with one digest does something else than with the other, and is not only proven otherwise. */

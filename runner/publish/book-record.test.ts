@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileBook } from '../book/compile.ts';
 import { bookFolder } from '../book/testing/books.ts';
+import { testBook } from '../run/testing/book.ts';
 import { openFixture } from '../run/testing/runner-fixture.ts';
 import { mergeRecords, readBookRecord, unrecordedSteps } from './book-record.ts';
 import { buildRecord } from './record-file.ts';
@@ -30,6 +31,14 @@ test('a step is unrecorded until its present text and check have passed, unless 
   assert.equal(await unrecorded('touch a b', 'test -e a'), 1);
   assert.equal(await unrecorded('touch a', 'test -f a'), 1);
   assert.equal(await unrecorded('touch a b', 'test -e a', 'notrun'), 0);
+});
+
+test('a record from a run without a plan keeps the versions of the older one', () => {
+  const older = { format: 1, recordedAt: '', host: '', versions: { etcd: '1', go: '1' }, steps: {} } as const;
+  const merged = (versions: Record<string, string>) =>
+    mergeRecords(testBook({}), older, { ...older, versions }).versions;
+  assert.deepEqual(merged({}), older.versions);
+  assert.deepEqual(merged({ etcd: '2' }), { etcd: '2', go: '1' });
 });
 
 test('a damaged record is named instead of being taken for an empty one, which would be overwritten', t => {

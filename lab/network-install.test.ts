@@ -59,7 +59,7 @@ describe('a machine that is installed over the network', { skip: noLab, timeout:
       );
       if (said) {
         await assert.rejects(lab.waitForSsh('n1', 500), {
-          message: /^n1 didn't answer ssh within/,
+          message: /^n1 didn't respond to ssh within/,
           next: 'see how far the machine has started: kfs lab console n1',
         });
         await lab.power('n1', 'cut');

@@ -238,7 +238,7 @@ async function waitForSsh(name: string, timeoutMs: number): Promise<void> {
     if (await greets(address)) return;
     await sleep(200);
   }
-  throw new KfsError('lab-failed', `${name} didn't answer ssh within ${Math.round(timeoutMs / 1000)} s`, {
+  throw new KfsError('lab-failed', `${name} didn't respond to ssh within ${Math.round(timeoutMs / 1000)} s`, {
     next: `see how far the machine has started: kfs lab console ${name}`,
   });
 }

@@ -113,7 +113,7 @@ export async function readMessages(paths: StatePaths): Promise<z.infer<typeof me
   const [program, ...words] = insideLabArgv(await new Lab(paths.lab).insidePid(), curl);
   const { failed, stdout } = await execa(program!, words, { lines: true, reject: false });
   if (failed)
-    throw new KfsError('lab-failed', "the lab's server for alerts doesn't answer", {
+    throw new KfsError('lab-failed', "the lab's server for alerts doesn't respond", {
       next: 'kfs lab alerts',
     });
   return stdout.map(line => messageSchema.parse(JSON.parse(line)));

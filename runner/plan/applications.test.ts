@@ -38,13 +38,13 @@ test('a new machine gets none of these addresses', () => {
 });
 
 for (const [fields, what] of [
-  [{ door: '10.0.1.200' }, /front door .* outside the subnet/],
+  [{ door: '10.0.1.200' }, /Gateway .* outside the subnet/],
   [{ door: '10.0.0.1' }, /and so has the router/],
-  [{ door: '10.0.0.10' }, /API .* the address of the front door/],
-  [{ door: '10.0.0.11' }, /and so has the front door/],
-  [{ door: '10.0.0.5' }, /reservation .* the front door/],
-  [{ door: '10.0.0.150' }, /other devices.* the front door/],
-  [{ addresses: '10.0.0.200-10.0.0.219' }, /contains the address of the front door/],
+  [{ door: '10.0.0.10' }, /API .* the address of the Gateway/],
+  [{ door: '10.0.0.11' }, /and so has the Gateway/],
+  [{ door: '10.0.0.5' }, /reservation .* the Gateway/],
+  [{ door: '10.0.0.150' }, /other devices.* the Gateway/],
+  [{ addresses: '10.0.0.200-10.0.0.219' }, /contains the address of the Gateway/],
   [{ addresses: '10.0.0.201-10.0.0.255' }, /isn't between the first and the last/],
   [{ addresses: '10.0.0.90-10.0.0.100' }, /overlaps the range for other devices/],
   [{ addresses: '10.0.0.11-10.0.0.20' }, /contains the address of n1/],

@@ -11,7 +11,9 @@ export const DOOR = 'front-door';
 
 const site = z.strictObject({
   name: label.describe("The first part of the site's name: `photos` for `https://photos.DOMAIN`."),
-  namespace: label.describe('The namespace with its route. The front door can read all Secrets there.'),
+  namespace: label.describe(
+    'The namespace with its route. The ingress controller can read all Secrets there.',
+  ),
 });
 
 export const applications = z
@@ -42,7 +44,7 @@ const doorApart: Rule = ({ applications, network }) => {
   const door = applications?.door;
   const holder = (['router', 'workstation'] as const).find(who => door && network?.[who] === door);
   if (!holder) return [];
-  const what = `the front door has ${door}, and so has the ${holder}`;
+  const what = `the Gateway has ${door}, and so has the ${holder}`;
   return [{ path: ['applications', 'door'], what, next: FREE }];
 };
 
@@ -81,7 +83,7 @@ const namesApart: Rule = ({ applications, machines = [], api, domain }) => {
     [api?.name === undefined ? 'api' : api.name.replace(`.${domain}`, ''), 'the API'],
     ['registry', 'the registry'],
     ['workstation', 'the workstation'],
-    [DOOR, 'the front door itself'],
+    [DOOR, 'the Gateway itself'],
   ]);
   return (applications?.sites ?? []).flatMap((site, index) => {
     const owner = site?.name && owners.get(site.name);
@@ -98,7 +100,7 @@ const namespacesApart: Rule = ({ applications }) =>
   (applications?.sites ?? []).flatMap((site, index) => {
     if (!OF_THE_CLUSTER.test(site?.namespace ?? '')) return [];
     const path = ['applications', 'sites', index, 'namespace'];
-    const what = `the namespace ${site?.namespace} belongs to the cluster, so the front door may not read it`;
+    const what = `the namespace ${site?.namespace} belongs to the cluster, so the ingress controller may not read it`;
     return [{ path, what, next: "name a namespace of the site's own" }];
   });
 

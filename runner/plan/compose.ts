@@ -47,7 +47,7 @@ pods: ${flowText(plan.pods ?? '10.244.0.0/16')}
 services: ${flowText(plan.services ?? '10.96.0.0/16')}
 
 # The name and address of the Kubernetes API, for one machine or several. Choose an address outside the router's
-# DHCP range, so that no other device gets it. It moves to a machine that is up.
+# DHCP range, so that no other device gets it. As a virtual IP, it moves to a machine that is up.
 api:
   name: ${flowText(plan.api.name ?? `api.${plan.domain ?? 'kfs.home.arpa'}`)}
   address: ${flowText(plan.api.address)}

@@ -43,7 +43,7 @@ export function holders(draft: Draft): NamedAddress[] {
   return [
     ...named(['network', 'router'], 'the router', draft.network?.router),
     ...named(['network', 'workstation'], 'the workstation', draft.network?.workstation),
-    ...named(['applications', 'door'], 'the front door', draft.applications?.door),
+    ...named(['applications', 'door'], 'the Gateway', draft.applications?.door),
     ...(draft.machines ?? []).flatMap((machine, index) =>
       named(['machines', index, 'address'], machine?.name ?? `machine ${index + 1}`, machine?.address, true),
     ),

@@ -71,7 +71,7 @@ const api = z
       .optional()
       .describe('Full DNS name of the Kubernetes API. Default: `api.` followed by the domain.'),
     address: address.describe(
-      "The API's address: a free address in the subnet, or the control machine's own address if there is only one such machine.",
+      "The API's virtual IP: a free address in the subnet, or the control machine's own address if there is only one such machine.",
     ),
   })
   .describe('The name and address of the Kubernetes API, for one machine or several.');

@@ -101,7 +101,7 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
   ),
   cluster(
     'KFS_DEVICES_DNS',
-    "the DNS servers for other devices, separated by commas: the API's address, then those of the plan",
+    "the DNS servers for other devices, separated by commas: the API's virtual IP, then those of the plan",
     plan => [plan.api.address, ...plan.network.dns].join(','),
   ),
   cluster(
@@ -112,7 +112,7 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
   cluster('KFS_POD_RANGE', 'addresses for pods', plan => plan.pods),
   cluster('KFS_SERVICE_RANGE', 'addresses for Services', plan => plan.services),
   cluster('KFS_API_NAME', "the Kubernetes API's DNS name", plan => plan.api.name),
-  cluster('KFS_API_ADDRESS', "the API's address", plan => plan.api.address),
+  cluster('KFS_API_ADDRESS', "the API's virtual IP", plan => plan.api.address),
   cluster(
     'KFS_API_SERVICE_ADDRESS',
     'the address of the Service `kubernetes`, the first in the Service range',
@@ -145,7 +145,7 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
   ),
   holding(
     'sites',
-    cluster('KFS_SITES', "the full names of the web sites, with the front door's own, a list", plan =>
+    cluster('KFS_SITES', "the full names of the web sites, including the Gateway's own, a list", plan =>
       siteNames(plan).join(' '),
     ),
   ),
@@ -206,7 +206,7 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
     'count',
     cluster(
       'KFS_CEPH_COPIES',
-      'the number of copies that Ceph keeps: one on each machine with Ceph disks, at most three',
+      'the number of replicas that Ceph keeps: one on each machine with Ceph disks, at most three',
       plan => String(Math.max(1, Math.min(3, subjectsOf(plan, 'storage').length))),
     ),
   ),

@@ -26,7 +26,7 @@ import { printResult } from '../terminal/result.ts';
 export function register(cli: Command): void {
   const image = cli
     .command('image')
-    .description("build the machines' operating system, and the stick that installs it");
+    .description("build the machines' operating system, and the USB stick that installs it");
   image
     .command('build')
     .description("build the image if it isn't built yet, and put it into the mirror")
@@ -67,7 +67,7 @@ function registerConfig(image: Command): void {
     });
   image
     .command('validate <ign>')
-    .description("check a config with Ignition's validator, and fail on any remark")
+    .description("check a config with Ignition's validator, and fail on any warning")
     .action(async (ign: string, _flags: object, command: Command) => {
       const remarks = await remarksOn(ign, await madeImage(['ignition-validate']));
       if (!remarks) return printResult(globals(command), { config: ign, valid: true });
@@ -89,7 +89,7 @@ function machinesOf({ paths }: Globals, configs: string): StickMachine[] {
 function registerStick(image: Command): void {
   image
     .command('usb')
-    .description("create an image file of the stick that installs the plan's machines")
+    .description("create an image file of the USB stick that installs the plan's machines")
     .requiredOption('--configs <dir>', 'directory with the configs (<machine>.ign)')
     .requiredOption('--out <file>', 'the file to write')
     .action(async (flags: { configs: string; out: string }, command: Command) => {
@@ -124,7 +124,7 @@ function registerStick(image: Command): void {
 function registerReportStick(image: Command): void {
   image
     .command('report')
-    .description('create an image file of the stick with which a machine describes itself (needs no plan)')
+    .description('create an image file of the USB stick that writes a hardware report (needs no plan)')
     .requiredOption('--out <file>', 'the file to write')
     .action(async ({ out }: { out: string }, command: Command) => {
       const report = progressLine();

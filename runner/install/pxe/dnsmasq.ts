@@ -80,7 +80,7 @@ function asRoot(): string[] {
   process.stderr.write('The ports of DHCP and TFTP belong to root, so sudo may ask for your password.\n');
   if (findProgram('sudo') && !execaSync('sudo', ['-v'], { stdio: 'inherit', reject: false }).failed)
     return ['sudo', '-n'];
-  throw new KfsError('host-unsupported', 'only root may answer machines that start from the network', {
+  throw new KfsError('host-unsupported', 'only root may serve machines that boot over the network', {
     next: 'run the command as a user who may use sudo, or leave out --boot',
   });
 }

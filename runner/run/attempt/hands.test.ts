@@ -14,14 +14,17 @@ const manifest = testBook({
 });
 
 test('what a driver could not do is the reason, with what to do about it', async t => {
-  const silent = new KfsError('lab-failed', "n1 didn't answer ssh within 300 s", {
+  const silent = new KfsError('lab-failed', "n1 didn't respond to ssh within 300 s", {
     next: 'kfs lab console n1',
   });
   const power = () => ({ name: 'lab', perform: () => Promise.reject(silent) });
   const fixture = await openFixture(t, { manifest, plan: testPlan(['etcd']), power });
   const { outcome, reason } = await fixture.run('install', 'n1');
   assert.equal(outcome, 'failed');
-  assert.equal(reason, "the lab couldn't do this: n1 didn't answer ssh within 300 s (kfs lab console n1)");
+  assert.equal(
+    reason,
+    "the lab couldn't do this: n1 didn't respond to ssh within 300 s (kfs lab console n1)",
+  );
 });
 
 test('what a driver says it has done is believed no more than a person: the check decides', async t => {

@@ -73,7 +73,7 @@ function registerArming(install: Command, context: Context): void {
         new Setbacks(where.folder).forget(setback => setback.machine === name);
         const told = `${name} is armed for ${flags.minutes} minutes. If it starts over the network in this time, the installer overwrites ${machine.disk}.`;
         const roles = where.rolesOf(name).filter(role => role === 'etcd' || role === 'control');
-        const warning = `With the ${roles.length > 1 ? 'roles' : 'role'} ${roles.join(' and ')}, the first computer that asks as ${name} gets keys that control your cluster. If you don't trust every device on your network: kfs install disarm ${name}, and use a stick.`;
+        const warning = `With the ${roles.length > 1 ? 'roles' : 'role'} ${roles.join(' and ')}, the first computer that asks as ${name} gets keys that control your cluster. If you don't trust every device on your network: kfs install disarm ${name}, and use a USB stick.`;
         print(where.json, arming, flags.join && roles.length > 0 ? [told, warning] : [told]);
       });
     });
@@ -97,10 +97,8 @@ const MOST_MS = 24 * 3_600_000;
 function registerWelcome(install: Command, context: Context): void {
   install
     .command('welcome <count>')
-    .description(
-      "let so many machines that the plan doesn't have join it, if all their disks are empty (0: no more)",
-    )
-    .option('--for <duration>', 'how long they may come, such as 30m or 1h', '1h')
+    .description('let this many unknown machines join the plan, if all their disks are empty (0: no more)')
+    .option('--for <duration>', 'how long to accept them, such as 30m or 1h', '1h')
     .action(async (text: string, flags: { for: string }, command: Command) => {
       const where = context(command);
       const count = /^\d{1,2}$/.test(text) ? Number(text) : undefined;

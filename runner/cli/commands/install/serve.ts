@@ -46,7 +46,7 @@ export function registerServing(install: Command, context: Context): void {
     .option('--port <port>', 'port to listen on', port, DEFAULT_PORT)
     .option(
       '--boot',
-      'also start armed machines from the network: answers beside your router, and only them (needs root for the ports)',
+      'also boot armed machines over PXE, as a proxy DHCP server next to your router (needs root for the ports)',
     )
     .option('--boot-port <port>', 'port from which boot loaders fetch the installer', port, DEFAULT_BOOT_PORT)
     .option('--here', "listen on this computer's own network, even if the plan is for a lab")
@@ -97,7 +97,7 @@ async function serve(where: InstallContext, flags: ServeFlags): Promise<void> {
   const over = new AbortController();
   const replaced = where
     .replaced(over.signal)
-    .then(other => tell(`${other} installs new machines now, so this service ends`));
+    .then(other => tell(`${other} installs new machines now, so this service stops`));
   let starting: Starting | undefined;
   let serving: Lock | undefined;
   try {

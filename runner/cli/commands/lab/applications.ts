@@ -7,13 +7,13 @@ import { printResult } from '../../terminal/result.ts';
 export function registerApplications(lab: Command): void {
   lab
     .command('applications')
-    .description('open a port on loopback to the front door, and add `applications` to a plan that lacks it')
+    .description('forward a loopback port to the Gateway, and add `applications` to a plan that lacks it')
     .action(async (_options, command: Command) => {
       const context = globals(command);
       const opened = await openDoor(context.paths);
       const { door, domain, sites } = opened;
       const lines = [
-        `${door} leads to the front door, for: ${sites.join(' ')}`,
+        `${door} leads to the Gateway, for: ${sites.join(' ')}`,
         `to visit them: chromium --host-resolver-rules='MAP *.${domain} ${door}'`,
       ];
       printResult(context, opened, lines.join('\n'));

@@ -70,7 +70,7 @@ export function registerLifecycle(lab: Command): void {
   addQuirks(command);
   lab
     .command('down')
-    .description('shut the machines down, and end the lab (the disks stay)')
+    .description('shut the machines down, and stop the lab (the disks stay)')
     .option('--cut', "cut the machines' power instead of shutting down")
     .option('--erase', 'also delete the machines, disks, and settings (saved states stay)')
     .action(async (flags: { cut?: boolean; erase?: boolean }, command: Command) => {
@@ -155,7 +155,7 @@ async function powerOnReady(lab: Lab, status: LabStatus, report: Report): Promis
       await lab.power(name, 'on');
       await lab.waitForSsh(name, 300_000);
       done += 1;
-      report({ phase: 'machines', done, total, text: `${name} answers` });
+      report({ phase: 'machines', done, total, text: `${name} is up` });
     }),
   );
 }

@@ -59,7 +59,7 @@ export function registerMachines(lab: Command): void {
     .command('router')
     .addArgument(new Argument('<state>').choices(['on', 'off']))
     .description(
-      'switch the router on or off: its leases, names, time, and way out (the switch keeps working)',
+      'switch the router on or off: its DHCP, DNS, time server, and uplink (the switch keeps working)',
     )
     .action((state: string, _options, command: Command) =>
       change(command, lab => lab.router(state === 'on')),

@@ -5,7 +5,7 @@ import { type Command, InvalidArgumentError } from 'commander';
 export function addQuirks(up: Command): void {
   up.option(
     '--cards <n>',
-    'network cards of a qemu machine (nothing answers on the networks of the additional ones)',
+    'network interfaces of a qemu machine (the additional ones are on empty networks)',
     whole(1, 8),
   )
     .option('--sectors <bytes>', 'sector size of the system disk of a qemu machine: 512 or 4096', sectorSize)
@@ -20,7 +20,7 @@ export function addQuirks(up: Command): void {
       'start the lab as it would be this many days from now (0: today)',
       whole(0, 3650),
     )
-    .option('--lease <minutes>', 'how long the router lends an address (default: 720)', whole(2, 10_080))
+    .option('--lease <minutes>', 'DHCP lease time of the router (default: 720)', whole(2, 10_080))
     .option(
       '--other <file>',
       'add a disk with the contents of this file, such as an older installation',

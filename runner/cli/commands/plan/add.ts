@@ -51,7 +51,7 @@ export function registerAdd(parent: Command): void {
 function meant(word: string, lab: boolean): GivenMachine[] {
   if (!/^[\d\s,]*$/.test(word)) return [parseMachine(word)];
   if (lab && Number(word) > 0 && Number(word) < 50) return Array.from({ length: Number(word) }, () => ({}));
-  throw new KfsError('usage', `\`${word}\` says nothing of a machine`, {
+  throw new KfsError('usage', `\`${word}\` doesn't describe a machine`, {
     next: lab ? 'add 1 to 49 machines' : 'write its MAC address: kfs plan add mac=52:54:00:00:00:02',
   });
 }

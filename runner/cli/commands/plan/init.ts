@@ -58,7 +58,10 @@ export function registerInit(parent: Command): void {
     .option('--pods <range>', 'addresses for pods (default: 10.244.0.0/16)')
     .option('--services <range>', 'addresses for Services (default: 10.96.0.0/16)')
     .option('--api-name <name>', "the API's DNS name (default: api. followed by the domain)")
-    .option('--api-address <address>', "the API's address (default: a free one near the end of the subnet)")
+    .option(
+      '--api-address <address>',
+      "the API's virtual IP (default: a free one near the end of the subnet)",
+    )
     .option('--mirror-port <port>', "the mirror's port on this computer (default: 8080)", wholeNumber)
     .option('--ssh-user <name>', 'the login user on the machines (default: core)')
     .option('--ssh-key <file>', 'your own private key (default: the book creates one)')

@@ -56,7 +56,7 @@ async function questions(given: Answers): Promise<Answers> {
     ...answers.machine.map(machine => machine.address ?? ''),
   ];
   answers.apiAddress ??= await text(
-    "A free address for the API, which your router doesn't assign to any device",
+    "A free address for the API (its virtual IP), which your router doesn't assign to any device",
     address,
     freeAddress(answers.subnet, taken),
   );

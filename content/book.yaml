@@ -359,10 +359,10 @@ parts:
             ends: An application has come back from the backup.
       - slug: restoring-etcd
         title: Restoring etcd
-        ends: etcd has lost its majority, and works again with all its data.
+        ends: etcd has lost quorum, and you have restored it with all its data.
       - slug: restoring-everything
         title: Disaster recovery
-        ends: Last night's backup has become a cluster.
+        ends: You have rebuilt the cluster from last night's backup.
       - slug: alerts
         title: Alerts
         ends: You get a message when something goes bad, and when it's well again.
@@ -375,26 +375,26 @@ parts:
         ends: Every component has a certificate for another year.
       - slug: parts
         title: Replacing hardware
-        ends: A new disk has taken the place of a dead one.
+        ends: You have replaced a failed disk without losing data.
       - slug: theft
         title: Key rotation after a theft
-        ends: You know what a thief has, and how to replace every key.
+        ends: You know what a thief gains, and how to rotate every key.
       - slug: shutdown
         title: Shutting down
-        ends: All machines have switched themselves off in order, and are back.
+        ends: The whole cluster has shut down gracefully and started again.
       - slug: upgrades
         title: Upgrades and rollback
-        ends: Kubernetes and the operating system have a new version, and you know the way back.
+        ends: Kubernetes and the operating system are upgraded, and you know how to roll back.
         pages:
           - slug: upgrades-os
             title: Upgrade the operating system
-            ends: Each machine has tried a new image, and has kept it.
+            ends: Each machine has booted a new image and kept it.
           - slug: upgrades-drills
             title: Automatic OS rollback
-            ends: A machine has gone back to its old root three times, without your help.
+            ends: A machine has survived three failed upgrades without your help.
       - slug: the-year
         title: Maintenance and next steps
-        ends: You know what your cluster needs from you, and when.
+        ends: You know what maintenance your cluster needs, and when.
   - slug: appendices
     title: Appendices
     numbered: false

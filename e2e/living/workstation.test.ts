@@ -72,7 +72,7 @@ test('wrong passphrases are named, and the next attempt gets keys, plan, and the
   assert.equal(exitCode, 0, all);
   assert.match(all, /that copy is of no use/);
   await shell('diff -r old/pki new/pki; cmp old/cluster.yaml new/cluster.yaml; diff -r mirror new/mirror');
-  assert.match((await restore('new', 'backups', 'keys')).stderr, /go on with: kfs restore everything/);
+  assert.match((await restore('new', 'backups', 'keys')).stderr, /continue with: kfs restore everything/);
   await assert.rejects(shell('"$KFS" --state new restore everything --new-keys'), /wasn't verified/);
 });
 

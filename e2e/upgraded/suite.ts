@@ -100,7 +100,7 @@ async function build(edition: Edition, cluster: TestCluster): Promise<string[]> 
 async function upgrade(cluster: TestCluster): Promise<string[]> {
   await cluster.steps('upgrade');
   return [
-    ...lacking(await cluster.kfs('upgrade'), /the programs are up to date/),
+    ...lacking(await cluster.kfs('upgrade'), /the components are up to date/),
     ...(await cluster.whenWell('health')),
   ];
 }

@@ -15,13 +15,13 @@ data disk of that machine that Ceph doesn't know, and leaves the others alone.
 export function register(cli: Command): void {
   const replace = cli.command('replace').description('replace a broken disk or a stolen login key');
   withProcedureOptions(replace.command('disk'))
-    .description("give a machine's new data disk to Ceph, in place of a dead one")
+    .description("give a machine's new data disk to Ceph, in place of a failed one")
     .argument('<machine>')
     .option('--destroy <machine>', 'allow the steps to erase the new disk in this machine')
     .addHelpText('after', HELP)
     .action(disk);
   withProcedureOptions(replace.command('login-key'))
-    .description('give all machines a new key for your login, and remove all others')
+    .description('rotate your ssh login key on all machines, and remove all other keys')
     .action(loginKey);
 }
 
@@ -35,7 +35,7 @@ async function loginKey(flags: ProcedureFlags, command: Command): Promise<void> 
     name: 'replace-login-key',
     commit: 'theft-login-switch',
     what: 'the replacement',
-    done: 'only the new key opens the machines. Keep a copy elsewhere: kfs backup now, or kfs pki backup FILE',
+    done: 'the machines now accept only the new key. Keep a copy elsewhere: kfs backup now, or kfs pki backup FILE',
   });
 }
 
@@ -47,7 +47,7 @@ async function disk(machine: string, flags: ProcedureFlags & { destroy?: string 
       next: `name one of these: ${storage.join(', ')}`,
     });
   if (storage.length === 1)
-    throw new KfsError('refused', `only ${machine} stores data, so no other disk has a copy`, {
+    throw new KfsError('refused', `only ${machine} stores data, so no other disk has a replica`, {
       next: 'restore from a backup: kfs restore everything --help',
     });
   if (!flags.dryRun && flags.destroy !== machine)
@@ -60,7 +60,7 @@ async function disk(machine: string, flags: ProcedureFlags & { destroy?: string 
     {
       name: 'replace-disk',
       what: 'the replacement',
-      done: 'Ceph has all copies of your data again',
+      done: 'Ceph has all replicas of your data again',
       about: machine,
       only: [machine],
       commit: 'ceph-osd',

@@ -28,11 +28,11 @@ interface Flags {
 export function register(cli: Command): void {
   const restore = cli
     .command('restore')
-    .description('bring a file, a claim, etcd, or everything back from a backup')
+    .description('restore a file, a PVC, etcd, or the whole cluster from a backup')
     .addHelpText('after', HELP);
   restore
     .command('file')
-    .description('copy a file of a claim to this computer, or a directory as a tar archive')
+    .description('copy a file from a PVC to this computer, or a directory as a tar archive')
     .argument('<claim>', 'NAMESPACE/CLAIM')
     .argument('<path>', 'from the top of the volume')
     .option('--to <path>', 'a new file, or a directory', '.')
@@ -41,9 +41,9 @@ export function register(cli: Command): void {
     .action(file);
   restore
     .command('claim')
-    .description('restore a claim into a new volume, as CLAIM-restored')
+    .description('restore a PersistentVolumeClaim (PVC) into a new volume, as CLAIM-restored')
     .argument('<claim>', 'NAMESPACE/CLAIM')
-    .option('--replace', 'under its own name; the present volume stays, without a claim')
+    .option('--replace', 'under its own name (the current volume is kept, unbound)')
     .option('--size <size>', 'of the new volume, such as 2Gi (default: as in the backup)', quantity)
     .option(...FROM)
     .option(...DRY_RUN)

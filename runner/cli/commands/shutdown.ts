@@ -7,12 +7,12 @@ import { globals } from '../context.ts';
 import { type ProcedureFlags, runCommand, withProcedureOptions } from '../procedure.ts';
 
 const HELP = `
-The pods end first, then the volumes are unmounted, and Ceph stops last. Once
-begun, the machines finish by themselves. Switch them on again in any order.`;
+The pods stop first, then the volumes are unmounted, and Ceph stops last. Once
+started, the machines finish by themselves. Power them on again in any order.`;
 
 export function register(cli: Command): void {
   withProcedureOptions(cli.command('shutdown'))
-    .description('shut the whole cluster down in order')
+    .description('shut the whole cluster down gracefully')
     .addHelpText('after', HELP)
     .action(shutdown);
 }
@@ -31,7 +31,7 @@ function shutdown(flags: ProcedureFlags, command: Command): Promise<void> {
   return runCommand(context, flags, {
     name: 'shutdown',
     what: 'the shutdown',
-    done: 'the machines are switching themselves off. Switch them on again in any order',
+    done: 'the machines are shutting down. Power them on again in any order',
     installs: 'shutdown-unit',
     async skip() {
       const plan = loadPlan(context.paths.plan);
@@ -43,7 +43,7 @@ function shutdown(flags: ProcedureFlags, command: Command): Promise<void> {
       if (unreached.length > 0)
         throw failure(
           'step-failed',
-          `${unreached.map(({ name }) => name).join(', ')}. The others are switching themselves off`,
+          `${unreached.map(({ name }) => name).join(', ')}. The others are shutting down`,
         );
     },
   });

@@ -40,10 +40,10 @@ test('a dry run lists the stages, and the operating system waits for the program
   const { paths, upgrade } = await builtWith(t, CHANGE.from);
   assert.match(
     (await upgrade('--dry-run')).stdout,
-    /1\.36\.8.*save etcd:.*in turns:.*node-kubelet +n1.*Nothing ran/s,
+    /1\.36\.8.*save etcd:.*at a time:.*node-kubelet +n1.*Nothing ran/s,
   );
   assert.equal(readLastUpgrade(paths), undefined);
-  assert.match((await upgrade('--os')).stderr, /they go first/);
+  assert.match((await upgrade('--os')).stderr, /must be upgraded first/);
 });
 
 test('the way back is noted after the tests, and as finished only at the end', async t => {
@@ -59,9 +59,9 @@ test('the way back is noted after the tests, and as finished only at the end', a
 
 test('the dry run of the way back leaves the plan as it is', async t => {
   const { paths, upgrade } = await builtWith(t, CHANGE.to);
-  assert.throws(() => decidePrograms(paths, manifest, true), /no way back/);
+  assert.throws(() => decidePrograms(paths, manifest, true), /nothing to roll back/);
   writeLastUpgrade(paths, { changes: [CHANGE], finished: true });
-  assert.match((await upgrade('--back', '--dry-run')).stdout, /controllers back:.*upgrade-managers-back/s);
+  assert.match((await upgrade('--back', '--dry-run')).stdout, /the controllers:.*upgrade-managers-back/s);
   assert.equal(readFileSync(paths.plan, 'utf8'), PLAN);
   decidePrograms(paths, manifest, true)!.savePlan();
   assert.equal(loadPlan(paths.plan).versions.kubernetes, CHANGE.from);

@@ -9,25 +9,25 @@ import type { UpgradeFlags } from './upgrade/show.ts';
 
 const HELP = `
 The versions come from the book, or from \`versions\` in your plan. The command
-refuses an unwell cluster and a skipped minor version. It works on one machine
-at a time, and renews the certificates at the end. After an interruption, run
-the same command again.
+refuses to upgrade an unhealthy cluster or to skip a minor version. It works on
+one machine at a time, and renews the certificates at the end. After an
+interruption, run the same command again.
 
   kfs upgrade --dry-run      what will change, and what that interrupts
-  kfs upgrade --back         the versions from before the last upgrade
-  kfs image build --fresh    an image with Debian's packages of today
-  kfs upgrade --os           each machine tries that image in its spare root`;
+  kfs upgrade --back         roll back the last upgrade
+  kfs image build --fresh    build an image with Debian's current packages
+  kfs upgrade --os           boot that image from each machine's spare root`;
 
 export function register(cli: Command): void {
   withProcedureOptions(cli.command('upgrade'))
-    .description('install new versions of the programs or of the operating system, or go back')
-    .option('--back', 'go back to the versions, or the root, from before')
-    .option('--os', 'upgrade the operating system instead of the programs')
+    .description("upgrade the cluster's components or the operating system, or roll back")
+    .option('--back', 'roll back to the previous versions, or the previous root')
+    .option('--os', 'upgrade the operating system instead of the components')
     .option('--on <machine...>', 'with --os: only these machines')
     .addHelpText('after', HELP)
     .action((flags: UpgradeFlags, command: Command) => {
       if (flags.on && !flags.os)
-        throw new KfsError('usage', 'the programs must have the same versions on all machines', {
+        throw new KfsError('usage', 'the components must have the same versions on all machines', {
           next: 'leave --on out, or add --os',
         });
       return (flags.os ? os : programs)(globals(command), flags);

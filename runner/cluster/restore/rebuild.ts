@@ -61,7 +61,7 @@ export function rebuild(operator: Operator, progress: DoneKeys, options: Rebuild
   ];
   return inOrder(
     ...(progress.has(INSTALLED) ? [] : emptyCluster()),
-    stage('Bring the volumes and etcd back', procedure(fillSteps(changeTarget !== undefined))),
+    stage('Restore the volumes and etcd', procedure(fillSteps(changeTarget !== undefined))),
     ...(changeTarget
       ? [
           stage(
@@ -72,8 +72,11 @@ export function rebuild(operator: Operator, progress: DoneKeys, options: Rebuild
           ),
         ]
       : []),
-    stage('Switch backups and alerts on', install(after.filter(isSafeguard))),
-    stage('Install the rest, such as the front door', install(after.filter(step => !isSafeguard(step)))),
+    stage('Enable backups and alerts', install(after.filter(isSafeguard))),
+    stage(
+      'Install the rest, such as the ingress controller',
+      install(after.filter(step => !isSafeguard(step))),
+    ),
   );
 }
 

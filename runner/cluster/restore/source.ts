@@ -107,7 +107,7 @@ export class BackupSource {
     });
     if (!ended.failed) return String(ended.stdout ?? '');
     if (this.#signal?.aborted)
-      throw new KfsError('interrupted', 'you stopped the command', { next: 'to go on, run it again' });
+      throw new KfsError('interrupted', 'you stopped the command', { next: 'to continue, run it again' });
     const [what, next] = BY_STATUS[ended.exitCode ?? 0] ?? [
       ended.timedOut ? "the target doesn't answer" : String(ended.stderr || ended.shortMessage).trim(),
       'check that this computer reaches the target, and has room',

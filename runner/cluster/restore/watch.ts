@@ -32,7 +32,7 @@ export async function awaitWorkloads(
     const awaited = outcomes?.filter(one => isWorkload(one) && !one.back && !one.unsaved);
     if (outcomes && (awaited?.length === 0 || performance.now() > deadline)) return outcomes;
     if (performance.now() > deadline)
-      throw new KfsError('step-failed', `the API doesn't answer: ${stderr}`, { next: 'kfs health' });
+      throw new KfsError('step-failed', `the API doesn't respond: ${stderr}`, { next: 'kfs health' });
     if (!awaited || awaited.length >= fewest) continue;
     [fewest, deadline] = [awaited.length, performance.now() + PATIENCE_MS];
     output.tell(`waiting for ${awaited.map(({ name }) => name).join(', ')}`);

@@ -41,7 +41,7 @@ export function assertEmpty(paths: StatePaths): void {
   if (progress.has(FILLED) || (isUsed && progress.about === undefined))
     throw new KfsError('refused', `${paths.root} has a plan or keys already`, {
       next: progress.has(FILLED)
-        ? 'go on with: kfs restore everything'
+        ? 'continue with: kfs restore everything'
         : 'use a new state directory: kfs --state DIRECTORY restore workstation …',
     });
 }

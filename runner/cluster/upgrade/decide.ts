@@ -62,7 +62,7 @@ export async function decideOs(paths: StatePaths, manifest: Manifest, back: bool
     stale: workOf(book, cells, []),
   }));
   if (!back && (stale.length > 0 || wayBack.readLastUpgrade(paths)?.finished === false))
-    throw new KfsError('refused', "the programs aren't up to date, and they go first", {
+    throw new KfsError('refused', "the components aren't up to date, and must be upgraded first", {
       next: 'kfs upgrade',
     });
   const mirror = readImage(paths.mirror);

@@ -33,7 +33,7 @@ export function impactText(
   return [
     `${ids.length === 1 ? 'A finished step runs' : `${ids.length} finished steps run`} again, because the book or your plan has changed:`,
     `  ${ids.slice(0, SHOWN).join(', ')}${more}`,
-    ...(interrupted.size > 0 ? ['Each of these services restarts, and is away for some seconds:'] : []),
+    ...(interrupted.size > 0 ? ['Each of these services restarts, and is down for a few seconds:'] : []),
     ...[...interrupted].map(([subject, services]) => `  ${subject}: ${[...services].join(', ')}`),
     ...kept.map(
       ({ step }) => `Your data stays: ${step.id} has changed too, but it doesn't erase anything again.`,
@@ -48,6 +48,6 @@ export function upgradeAdvice(cells: Cell[], asked: { step: string; subject: str
   const isNewVersion = ({ status, reason = '' }: Cell) =>
     status === 'stale' && /^\$KFS_(VERSION|BUILD)_(KUBERNETES|ETCD) /.test(reason);
   return cells.some(cell => cell.subject !== 'workstation' && wanted.has(keyOf(cell)) && isNewVersion(cell))
-    ? 'A version changes without a snapshot or a drain. To have them, press Ctrl-C, and run: kfs upgrade\n'
+    ? 'This changes a version without a snapshot or a drain. To get both, press Ctrl-C, and run: kfs upgrade\n'
     : '';
 }

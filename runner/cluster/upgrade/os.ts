@@ -43,7 +43,7 @@ export function upgradeOs(operator: Operator, progress: DoneKeys, upgrade: OsUpg
   const turn = (root: Root): Stage => {
     const { machine } = root;
     const uncordon = () => procedure(['upgrade-uncordon'], machine);
-    if (!isDue(root, upgrade)) return titled(operator, `Let ${machine} take pods`, uncordon());
+    if (!isDue(root, upgrade)) return titled(operator, `Uncordon ${machine}`, uncordon());
     const trial = inOrder(
       needsOfPrograms(operator, machine),
       procedure(PROGRAMS, machine),
@@ -59,7 +59,7 @@ export function upgradeOs(operator: Operator, progress: DoneKeys, upgrade: OsUpg
     );
     // A trial that an interrupted command began may have ended since the first look.
     const run = async () => (isDue(await upgrade.look(machine), upgrade) ? trial.run() : undefined);
-    const title = `Start ${machine} with ${upgrade.back ? 'its old root' : 'the new image'}`;
+    const title = `Boot ${machine} with ${upgrade.back ? 'its old root' : 'the new image'}`;
     return titled(operator, title, { cells: trial.cells, run }, uncordon());
   };
   const isLeft = (root: Root) => Number(isDue(root, upgrade));

@@ -64,16 +64,19 @@ export function upgradePrograms(
   return inOrder(
     stage('Prepare the workstation', cellStage(operator, preparations)),
     upgrade.back
-      ? stage('Find the former programs', tests('upgrade-software'))
+      ? stage('Find the previous binaries', tests('upgrade-software'))
       : stage(
           'Test the cluster, and save etcd',
           tests('upgrade-software', 'upgrade-well', 'upgrade-apis', 'upgrade-snapshot'),
         ),
     action(beforeChange),
-    stage('Take the nodes and the controllers back', ...first),
-    stage('Install the programs, in turns', withPrecautions(changing, progress, upgrade, rest)),
+    stage('Roll back the nodes and the controllers', ...first),
+    stage(
+      'Install the components, one machine at a time',
+      withPrecautions(changing, progress, upgrade, rest),
+    ),
     // An earlier attempt may have left a node drained whose kubelet has nothing to do now.
-    stage('Let all nodes take pods', procedureStage(operator, ['upgrade-uncordon'], unsaved())),
+    stage('Uncordon all nodes', procedureStage(operator, ['upgrade-uncordon'], unsaved())),
     ...(upgrade.back
       ? []
       : [stage('Renew the certificates', procedureStage(changing, stepsOf(operator, 'renew'), progress))]),

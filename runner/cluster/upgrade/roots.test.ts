@@ -38,6 +38,6 @@ test('an image from which the old root would be no way back is refused', async (
 
 test('a machine in its trial is left alone', async () => {
   const trying = await rootOf(`abc\non-trial\n${PACKAGES}`);
-  assert.throws(() => assertDecided(trying), /n2 is still trying/);
+  assert.throws(() => assertDecided(trying), /n2 is still in a trial boot/);
   assertDecided(fresh);
 });

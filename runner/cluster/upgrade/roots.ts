@@ -79,7 +79,7 @@ export function packageChanges(root: Image, image: Image): PackageChange[] {
 
 export function assertDecided({ machine, remarks }: Root): void {
   if (!remarks.includes('on-trial')) return;
-  throw new KfsError('refused', `${machine} is still trying a root`, {
+  throw new KfsError('refused', `${machine} is still in a trial boot`, {
     next: 'wait until it has decided, 15 minutes at most, and run the same command again',
   });
 }
@@ -103,7 +103,7 @@ export function assertFits(root: Root, image: Image): void {
   if (leap)
     throw new KfsError(
       'refused',
-      `the image has another major version of ${leap.name} (${leap.to}) than ${machine} (${leap.from}), so the old root would be no way back`,
+      `the image has another major version of ${leap.name} (${leap.to}) than ${machine} (${leap.from}), so you couldn't roll back to the old root`,
       { next: 'build the image with the edition of the book that you installed' },
     );
 }

@@ -31,7 +31,7 @@ test('Kubernetes goes back even if a new minor version of etcd must stay', () =>
   assert.deepEqual(before, { kubernetes: '1.36.8', etcd: '3.7.4' });
   assert.equal(staying.length, 1);
   assert.equal(versionsBefore(last, { etcd: ['3.6.17'] }).before.etcd, '3.6.17');
-  assert.throws(() => versionsBefore(undefined, {}), /no way back/);
+  assert.throws(() => versionsBefore(undefined, {}), /nothing to roll back/);
 });
 
 test("the plan names a version only if it isn't the book's, and keeps its comments", () => {

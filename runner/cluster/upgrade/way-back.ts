@@ -23,7 +23,7 @@ export type LastUpgrade = z.infer<typeof schema>;
 const fileIn = ({ upgrades }: StatePaths): string => join(upgrades, 'last.json');
 
 export const readLastUpgrade = (paths: StatePaths): LastUpgrade | undefined =>
-  readJson(fileIn(paths), schema, 'delete the file, and name the versions for a way back in your plan');
+  readJson(fileIn(paths), schema, 'delete the file, and name the versions for a rollback in your plan');
 
 export function writeLastUpgrade(paths: StatePaths, last: LastUpgrade): void {
   mkdirSync(paths.upgrades, { recursive: true, mode: 0o700 });
@@ -61,7 +61,7 @@ export function mayBeRunning(installed: Installed, last: LastUpgrade | undefined
 /** The versions to go back to, and the components that can't. */
 export function versionsBefore(last: LastUpgrade | undefined, installed: Installed) {
   if (!last)
-    throw new KfsError('refused', 'no upgrade has changed a version yet, so there is no way back', {
+    throw new KfsError('refused', 'no upgrade has changed a version yet, so there is nothing to roll back', {
       next: 'to install an older version, name it under `versions` in your plan, and run: kfs upgrade',
     });
   const before: Versions = Object.fromEntries(last.changes.map(({ component, from }) => [component, from]));

@@ -18,7 +18,7 @@ const AFTER_REFUSAL =
 
 export function registerEtcd(restore: Command): void {
   withProcedureOptions(restore.command('etcd'))
-    .description('restore etcd after it has lost its majority')
+    .description('restore etcd after it has lost quorum')
     .option('--from <id>', 'this backup (default: the newest copy on any machine)')
     .addHelpText('after', HELP)
     .action(async (flags: ProcedureFlags & { from?: string }, command: Command) => {

@@ -35,10 +35,10 @@ test('a restore lists its stages, and erases no machine that is not named', asyn
   assert.deepEqual(stdout.match(/^[A-Z].*:$/gm), [
     'Make sure that the old cluster is gone:',
     'Build an empty cluster:',
-    'Bring the volumes and etcd back:',
+    'Restore the volumes and etcd:',
     'Create a new repository:',
-    'Switch backups and alerts on:',
-    'Install the rest, such as the front door:',
+    'Enable backups and alerts:',
+    'Install the rest, such as the ingress controller:',
   ]);
   assert.match((await restore()).stderr, /--destroy n1/);
   assert.ok(!existsSync(paths.restoring));

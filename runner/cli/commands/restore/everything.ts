@@ -45,7 +45,7 @@ RESTIC_CACERT from the environment.
 
 const EVERYTHING_HELP = `
 First run \`kfs restore workstation\` in a new state directory, and write the new
-machines into the plan. The exit code is 1 if a saved claim hasn't come back.`;
+machines into the plan. The exit code is 1 if a saved PVC wasn't restored.`;
 
 export const TRUST_SOFTWARE = [
   '--trust-software',
@@ -67,7 +67,7 @@ export function registerEverything(restore: Command): void {
   withProcedureOptions(restore.command('everything'))
     .description('install blank machines, and give them the volumes and objects of that backup')
     .option('--destroy <machine...>', "allow the steps to erase these machines' disks (in the lab: always)")
-    .option('--new-keys', 'after a theft: replace every authority and key, and the repository for backups')
+    .option('--new-keys', 'after a theft: replace every CA and key, and the repository for backups')
     .addOption(
       new Option(
         '--new-target <target>',
@@ -164,7 +164,7 @@ async function everything(flags: Flags, command: Command): Promise<void> {
   printOutcomes(context, id, outcomes);
   if (target)
     tell(
-      `Backups now go to ${target}. Copy that and ${paths.pki}/restic/passphrase onto your paper. Then change the passwords in your Secrets.`,
+      `Backups now go to ${target}. Copy that and ${paths.pki}/restic/passphrase to your paper copy. Then change the passwords in your Secrets.`,
     );
 }
 

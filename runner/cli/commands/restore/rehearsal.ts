@@ -22,7 +22,7 @@ import { askFor, BACKUPS_PASSPHRASE, KEYS_PASSPHRASE, type PassphraseFlags } fro
 const HELP = `
 The lab can't reach your cluster, and the command only reads the backups. It
 needs room for two copies of your data in the state directory, and one more for
-each further machine. The exit code is 1 if a saved claim hasn't come back.`;
+each further machine. The exit code is 1 if a saved PVC wasn't restored.`;
 
 interface Flags extends ProcedureFlags, PassphraseFlags {
   from?: string;
@@ -34,7 +34,7 @@ interface Flags extends ProcedureFlags, PassphraseFlags {
 
 export function registerRehearsal(restore: Command): void {
   withProcedureOptions(restore.command('rehearsal'))
-    .description('restore everything into a closed lab, and report what came back')
+    .description('restore everything into an isolated lab, and report the result')
     .option(...FROM)
     .option(...BACKUPS_PASSPHRASE)
     .option(...KEYS_PASSPHRASE)

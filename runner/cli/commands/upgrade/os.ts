@@ -25,17 +25,19 @@ export async function os(context: Globals, flags: UpgradeFlags): Promise<void> {
     }));
     announce(context, flags, { machines }, inWords(plan, due, back ? undefined : image), stage);
     if (flags.dryRun) return;
-    assertFinished(await stage.run(), back ? 'the way back' : 'the upgrade');
+    assertFinished(await stage.run(), back ? 'the rollback' : 'the upgrade');
     printLine(
       context,
       result,
-      back ? 'the old roots run again' : 'the new image runs. To go back: kfs upgrade --os --back',
+      back
+        ? 'the machines run their previous roots again'
+        : 'the new image is running. To roll back: kfs upgrade --os --back',
     );
   });
 }
 
-const UP_TO_DATE = "the mirror's image runs already. For a newer one: kfs image build --fresh";
-const NO_WAY_BACK = "no machine was upgraded to the mirror's image, so none goes back";
+const UP_TO_DATE = "the machines already run the mirror's image. For a newer one: kfs image build --fresh";
+const NO_WAY_BACK = "no machine was upgraded to the mirror's image, so there is nothing to roll back";
 
 const packageInWords = ({ name, from, to }: PackageChange): string =>
   from && to ? `  ${name} ${from} → ${to}` : `  ${name} ${to ? `${to} is new` : 'is removed'}`;
@@ -43,7 +45,7 @@ const packageInWords = ({ name, from, to }: PackageChange): string =>
 /** Without an image, it's the way back. */
 function inWords(plan: Plan, due: Root[], image: Image | undefined): string[] {
   const changesOf = (root: Root) => {
-    if (!image) return 'the root from before';
+    if (!image) return 'the previous root';
     const changes = packageChanges(root, image).map(packageInWords);
     return changes.length > 0
       ? `the new image\n${changes.join('\n')}`
@@ -54,7 +56,7 @@ function inWords(plan: Plan, due: Root[], image: Image | undefined): string[] {
       ([changes, roots]) => `For ${roots.map(({ machine }) => machine).join(', ')}: ${changes}`,
     ),
     plan.machines.length > 1
-      ? 'One machine after the other is drained and restarts: each pod moves, and loses its emptyDir volumes.'
-      : 'The only machine restarts, so everything is away for some minutes.',
+      ? 'The machines are drained and rebooted one at a time: each pod moves, and loses its emptyDir volumes.'
+      : 'The only machine reboots, so everything is down for a few minutes.',
   ];
 }

@@ -35,8 +35,8 @@ export async function programs(context: Globals, flags: UpgradeFlags): Promise<v
       stage,
     );
     if (flags.dryRun) return;
-    assertFinished(await stage.run(), back ? 'the way back' : 'the upgrade');
-    const hint = back ? 'Your plan now asks for them' : 'To go back: kfs upgrade --back';
+    assertFinished(await stage.run(), back ? 'the rollback' : 'the upgrade');
+    const hint = back ? 'Your plan now pins them' : 'To roll back: kfs upgrade --back';
     const done = changes.length > 0 ? `the cluster has these versions. ${hint}` : 'the cluster is up to date';
     printLine(context, { procedure: 'upgrade', done: true, changes }, done);
     const advice = adviceOnBackup(context.paths);
@@ -47,18 +47,18 @@ export async function programs(context: Globals, flags: UpgradeFlags): Promise<v
 const nothingToDo = (back: boolean): string =>
   back
     ? 'the cluster already has the versions from before the last upgrade'
-    : 'the programs are up to date. For the operating system: kfs upgrade --os';
+    : 'the components are up to date. For the operating system: kfs upgrade --os';
 
 function inWords(manifest: Manifest, plan: Plan, upgrade: Upgrade, staying: Change[]): string[] {
   const nodes = plan.machines.filter(({ roles }) => roles.includes('node')).length;
   const pods =
     nodes > 1
-      ? 'One node after the other is drained: each pod moves, and loses its emptyDir volumes.'
+      ? 'The nodes are drained one at a time: each pod moves, and loses its emptyDir volumes.'
       : "The only node isn't drained. Its containers may restart.";
   return [
     ...upgrade.changes.map(changeInWords),
     ...staying.map(
-      ({ component, from }) => `${component} stays at ${from}: its minor version has no way back.`,
+      ({ component, from }) => `${component} stays at ${from}: its minor version can't be rolled back.`,
     ),
     impactText(manifest, upgrade.work, upgrade.work).trimEnd(),
     drains(upgrade) ? pods : 'The pods keep running, unless their own image changes.',

@@ -95,6 +95,18 @@ tar -c mirror | restic --no-cache backup --stdin --stdin-filename=mirror.tar --t
 if grep -r 'planted by' robbed builds; then false; fi`);
 });
 
+test('a forged backup of the keys brings no software into the state directory', async () => {
+  await shell(`cp -a disk forged; mkdir -p forger/shared/backup; cd forger
+tar -cf keys.tar -C ../old pki cluster.yaml -C .. mirror
+{ sed '/BEGIN CMS/,$d' ../tree/shared/backup/keys.pem
+  openssl cms -encrypt -binary -aes-256-gcm -outform PEM -in keys.tar -recip ../old/pki/backup/recipient.pem
+} > shared/backup/keys.pem
+restic --no-cache --repo=../forged/restic backup shared --tag=cluster`);
+  const { all } = await restore('deceived', 'backups', 'keys', 'forged');
+  assert.match(all, /rejected "mirror\/etcd"/);
+  assert.ok(!existsSync(join(cwd, 'deceived/mirror/etcd')));
+});
+
 test('a state directory that is in use stays as it is', async () => {
   const { exitCode, stderr } = await restore('old', 'backups', 'keys');
   assert.deepEqual([exitCode, existsSync(join(cwd, 'old/restoring'))], [3, false]);

@@ -28,7 +28,7 @@ const MESSAGES: [string, RegExp][] = [
   ['failed to list *v1.PersistentVolumeClaim: Unauthorized', /restart kubelet/],
   ['x509: certificate has expired or is not yet valid', /kfs renew/],
   ['etcdserver: mvcc: database space\n  exceeded', /compact|defrag/i],
-  ['BAD smart disks that report good health: 1; failing: /dev/sdb', /smartctl/],
+  ['BAD smart disks that expect to fail: /dev/sdb:sat; disks that report good health: 1', /smartctl/],
   ['etcd already has a cluster on kitchen, so hall must not bootstrap a second one', /./],
   ['line 3: test "$(systemctl is-system-running --wait)" = running', /systemctl status --failed/],
 ];

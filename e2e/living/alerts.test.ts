@@ -127,18 +127,29 @@ grep -E '^(/me|RCPT|Subject|This)' mail`,
   ]);
 });
 
-test('a disk that expects to fail is named, and one that sleeps or has no SMART is no fault', async () => {
+test('a disk that expects to fail is named, even behind RAID, and one that sleeps or has no SMART is no fault', async () => {
   const seen = await onMachine(
     `${steps('alerts-smart')}
-stand_in smartctl 'test "$1" != --scan || exec printf "/dev/sd%s -d scsi # a disk\\n" $STATUSES; exit "$(tr -dc 0-9 <<< "$3")"'
-for statuses in '0 2 4' '0 8 20'; do STATUSES=$statuses sh -eu /run/etc/kfs/status.d/smart.sh || echo BAD; done`,
+stand_in smartctl 'test "$1" != --scan-open || exec printf "/dev/bus/0 -d sat+megaraid,%s # a disk\\n" $STATUSES
+  [[ $* =~ --device=sat.megaraid,([0-9]+) ]] || exit 2; exit "\${BASH_REMATCH[1]}"'
+for statuses in '0 2 4' '0 8 20'; do
+  STATUSES=$statuses sh -eu /run/etc/kfs/status.d/smart.sh > said || echo BAD; tail -n 1 said
+done`,
     ENV,
   );
   assert.deepEqual(seen, [
     'disks that report good health: 1',
-    'disks that report good health: 1; failing: /dev/sd8 /dev/sd20',
     'BAD',
+    'disks that expect to fail: /dev/bus/0:sat+megaraid,8 /dev/bus/0:sat+megaraid,20; disks that report good health: 1',
   ]);
+});
+
+test('the state that the shell script of 1.0.0 has left repeats no alert, and loses none', async () => {
+  const seen = await inCluster(`echo "echo 'cause: a  b'; false" > /run/etc/kfs/status.d/units.sh; touch disks
+(cd /var/lib/kfs-alerts; printf '%s\\n' disks units > bad; printf '%s\\n' backup units > told
+  echo 'units a  b' | tee causes > causes.told)
+rounds 1; rounds 2`);
+  assert.deepEqual(seen, ['lab/n2: BAD disks + lab/n2: well again: backup', '']);
 });
 
 test('no text is refused for its length or its bytes', async () => {
@@ -165,7 +176,7 @@ cat login`);
 test("a standing warning of Ceph hides no dead disk, and a dead disk doesn't hide a second one", async () => {
   const seen = await inCluster(`${steps('alerts-cluster-tests', 'alerts-pods', 'alerts-quotas')}
 install -D /dev/null /run/etc/ceph/ceph.client.admin.keyring; stand_in ceph 'cat /run/test/health'
-echo 'NAMES=(n2)' > /run/etc/kfs/machines.env
+echo 'NAMES=(n2) ADDRESSES=(127.0.0.12)' > /run/etc/kfs/machines.env
 down() { jq -n '{ status: "HEALTH_WARN", checks: { SLOW: { summary: { message: "slow" } },
   OSD_DOWN: { summary: { message: "down" }, detail: [{ message: $ARGS.positional[] }] } } } |
   del(.checks[] | select(.detail == []))' --args "$@" > health; rounds 3; }
@@ -187,13 +198,13 @@ test("kfs-status names the pods that haven't been ready for 15 minutes, but not 
   const seen = await onMachine(
     `${steps('base-status', 'alerts-cluster-tests', 'alerts-pods', 'alerts-quotas')}
 rm /run/etc/kfs/status.d/*; echo 'echo own' > /run/etc/kfs/status.d/ceph.sh; echo API= > /run/etc/kfs/alerts.env
-install -D /dev/null /run/etc/kubernetes/pki/controller-manager.key; stand_in curl 'echo "$PODS"'
+install -D /dev/null /run/etc/kubernetes/pki/alerts.key; stand_in curl 'echo "$PODS"'
 kfs-status || echo failed; kfs-status --machine`,
     { ...ENV, PODS: JSON.stringify({ items }) },
   );
   assert.deepEqual(seen, [
     'ok   ceph         other machines test this',
-    'BAD  pods         in a crash loop: none; not ready for 15 minutes: home/no-node home/no-image',
+    'BAD  pods         not ready for 15 minutes: home/no-node home/no-image',
     'ok   quotas       shared claims that are nearly full: none',
     'failed',
     'ok   ceph         own',

@@ -18,7 +18,35 @@ const claim = (name: string, volumeName?: string) => ({
   spec: { volumeName },
 });
 
+/** Ceph's Python modules, over the files in `images`. An image's data is in the objects that the file `objects` lists. */
+const LIBRBD = `import contextlib, os, types
+class ImageNotFound(Exception): pass
+class Image(contextlib.nullcontext):
+    def __init__(self, pool, name=None, image_id=None, read_only=False):
+        self.enter_result, self.name = self, name or image_id
+    def block_name_prefix(self): return "rbd_data." + self.name
+    def stripe_count(self): return 1
+    def data_pool_id(self): return 1
+    def stat(self): return {"obj_size": 4 << 20}
+    def size(self): return os.path.getsize("/run/test/images/" + self.name)
+    def read(self, offset, length): return os.pread(os.open("/run/test/images/" + self.name, 0), length, offset)
+    def parent_id(self):
+        if self.name == "snapshot": raise ImageNotFound
+        return self.name.removeprefix("backup.") if self.name.startswith("backup.") else "snapshot"
+def Rados(conffile):
+    return contextlib.nullcontext(types.SimpleNamespace(open_ioctx=contextlib.nullcontext, pool_reverse_lookup=str))`;
+
+/** An API server that accepts only the certificate in backup.crt, and hangs on its first request. */
+const HANGING_API = `const [key, cert] = ['key', 'crt'].map(end => fs.readFileSync('backup.' + end));
+let requests = 0;
+https.createServer({ key, cert, ca: cert, requestCert: true }, ({ url }, response) => {
+  if (requests++ > 0) response.end(url.endsWith('claims') ? process.env.CLAIMS : process.env.VOLUMES);
+}).listen(6443, '127.0.0.1');`;
+
 const ENV = {
+  LIBRBD,
+  HANGING_API,
+  PYTHONPATH: '/run/test',
   RESTIC: await builtFile('restic'),
   SERVER: await builtFile('rest-server'),
   NODE: process.execPath,
@@ -47,7 +75,7 @@ const ENV = {
 };
 
 const CLUSTER = String.raw`
-${steps('backup-restic', 'backup-tree', 'backup-check', 'backup-unit', 'backup-status', 'backup-unsaved')}
+${steps('backup-restic', 'backup-raw', 'backup-tree', 'backup-check', 'backup-unit', 'backup-status', 'backup-unsaved')}
 sed -i 's/remote 45/remote "$(cat \/run\/test\/limit)"/' /usr/local/sbin/kfs-backup
 echo 120 > limit
 ln -s "$RESTIC" /usr/local/bin/restic
@@ -68,9 +96,9 @@ stand_in rbd 'cd /run/test/images; name() { basename "$1" @backup; }; case "$1 $
   "ls --long") ls | jq -R "{image: .}" | jq -s . ;;
   "device list") echo [] ;;
   clone*) cp "$(name "$2")" "$(name "$3")" ;;
-  diff*) echo "[{\"length\": $(stat -c %s "$(name "$3")")}]" ;;
-  export*) cp "$(name "$3")" "$4" ;;
   rm*) rm "$(name "$3")" ;; esac'
+echo "$LIBRBD" | tee rados.py > rbd.py
+echo rbd_data.volume.b.0000000000000000 > objects; stand_in rados 'cat /run/test/objects'
 stand_in mkdir '/bin/mkdir "$@"; [[ $1 != */.snap/* ]] || cp -a /var/lib/shared/* "$1"'
 stand_in rmdir 'rm -r "$1"'
 stand_in kfs-etcdctl 'test ! -e /run/test/down && { test "$3" != save || echo etcd > "$4"; }'
@@ -271,7 +299,7 @@ grep ^lost said | cut -d : -f 2 | uniq; cat new/day; status | cut -d , -f 1`);
 });
 
 test('a raw volume that would fill Ceph is left out, and an unsaved claim is a fault until it is excused', async () => {
-  const seen = await inCluster(`truncate --size=8T images/volume.b; now; status
+  const seen = await inCluster(`stand_in df 'echo 8000000'; now; status
 unsaved() { sh -eu /run/etc/kfs/cluster.d/unsaved.sh | tail -n 1; }
 unsaved; ls images
 CLAIMS=$(jq '.items[2].metadata.annotations["kfs/backup"] = "no"' <<< "$CLAIMS"); now; unsaved`);
@@ -281,4 +309,29 @@ CLAIMS=$(jq '.items[2].metadata.annotations["kfs/backup"] = "no"' <<< "$CLAIMS")
     'volume.b',
     "claims that aren't in the backup: none",
   ]);
+});
+
+test('of a raw volume of 4 TiB, only the written objects are read, those of its ancestors too', async () => {
+  const seen = await inCluster(`truncate --size=8M images/volume.b; echo inherited >> images/volume.b
+truncate --size=4T images/volume.b
+printf 'rbd_data.%s\\n' snapshot.0000000000000002 volume.bc.0000000000000009 >> objects
+saved() { kfs-restic dump --tag=cluster latest /block/volume.b; }
+now 2> log; grep ^reading log; saved | wc --bytes; saved | tr --delete '\\0'
+: > objects; now; saved | wc --bytes
+rm objects; now; status`);
+  assert.deepEqual(seen, [
+    'reading home/raw as /block/volume.b',
+    ...[String(12 * 2 ** 20), 'monday', 'inherited', '0'],
+    'BAD the last attempt failed: the backup lacks: volume.b (n1)',
+  ]);
+});
+
+test('the backup lists the claims with its own certificate, and leaves an API server that hangs', async () => {
+  const seen = await inCluster(`rm /usr/local/bin/curl
+mkdir -p /run/etc/kubernetes/pki; cd /run/etc/kubernetes/pki
+openssl req -x509 -newkey ed25519 -noenc -subj /CN=localhost -keyout backup.key -out backup.crt; cp backup.crt ca.crt
+"$NODE" -e "$HANGING_API" > /dev/null & cd /run/test
+until (: > /dev/tcp/127.0.0.1/6443) 2> /dev/null; do sleep 0.1; done
+now; status`);
+  assert.deepEqual(seen, [WELL]);
 });

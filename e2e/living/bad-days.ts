@@ -9,7 +9,8 @@ import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts'
 
 export const TRIALS: Trials = {
   'one machine takes a backup': takeBackup,
-  'a pod finds no node, and a claim of 4 TiB leaves nothing behind': largeClaim,
+  'a pod finds no node, and an empty volume of 4 TiB neither holds up a backup nor leaves anything behind':
+    largeClaim,
   "a volume that can't be read is marked in the repository": unreadableVolume,
   'a claim comes back from a full target': fullTarget,
   'a restore says that it waits for the target, and SIGTERM ends it': silentTarget,
@@ -39,13 +40,11 @@ async function largeClaim(cluster: TestCluster): Promise<string[]> {
   containers: [{ name: a, image: "registry.$KFS_DOMAIN:5000/pause:1.0.0",
     securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } } }] } }
 EOF
-backup-machine bash -ec '. /usr/local/lib/kfs/backup-tree.bash
-  exec 9>> "$WORK/lock"; flock 9
-  rbd create block/volume.large --size=4T --image-feature=layering,deep-flatten
-  clone_image volume.large; remove_tree
-  echo "left: [$(rbd ls block | grep backup; rbd snap ls --all block/volume.large)] after $SECONDS s"
-  rbd trash move block/volume.large --expires-at="1 year"'`);
-  return lacking(said, /left: \[\]/);
+backup-machine rbd create block/volume.large --size=4T --image-feature=layering,deep-flatten
+timeout 10m kfs backup now
+echo "left: [$(backup-machine sh -c 'rbd ls block | grep backup; rbd snap ls --all block/volume.large')]"
+backup-machine rbd trash move block/volume.large --expires-at="1 year"`);
+  return lacking(said, /reading .* as \/block\/volume\.large/, /left: \[\]/);
 }
 
 /** Ceph doesn't apply its limit to an image without snapshots. */

@@ -19,7 +19,9 @@ import { operatorOf } from './testing/operator.ts';
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
 const applications = { door: '10.0.0.210', addresses: '10.0.0.211-10.0.0.219', sites: [] };
-const three = { ...testPlan(ALL, ALL, ALL), applications };
+const backup = { target: 'rest:http://10.0.0.2/lab', hour: 3 };
+const alerts = { server: 'http://10.0.0.2/lab', hour: 8 };
+const three = { ...testPlan(ALL, ALL, ALL), applications, backup, alerts };
 const manifest = await compileBook(CHECKOUT);
 const finished = new Simulation(manifest, three);
 await finished.run({ what: [], drills: true });
@@ -50,7 +52,7 @@ for (const name of ['restore-etcd', 'renew', 'replace-disk', 'shutdown']) {
     assert.equal(await runProcedure(operator, stepsOf(operator, name), unsaved()), undefined);
     assert.deepEqual(
       [...new Set(operator.asked.map(cell => cell.split(' ')[0]))],
-      manifest.procedures![name]!.filter(id => id !== 'backup-keys'),
+      manifest.procedures![name],
     );
   });
 }

@@ -41,7 +41,7 @@ const glossary = glossaryOf(site);
 const shown = {
   outline,
   cover: coverOf(read.manifest, readRecord(site.book)),
-  moved: { ...movedAnchors(read, readReleased(site.book)), '*': stepAddresses(read) },
+  moved: { ...movedAnchors(read, readReleased(site.book)).moved, '*': stepAddresses(read) },
   routes: (read.manifest.routes ?? []).map(({ steps: _steps, ...route }) => route),
   troubles: troublesIn(read.manifest),
   glossary,

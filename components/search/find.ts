@@ -9,7 +9,7 @@ interface Excerpt {
 }
 interface Fragment extends Excerpt {
   content: string;
-  meta: { title?: string };
+  meta: { title?: string; description?: string };
   sub_results: (Excerpt & { title: string; locations: number[] })[];
 }
 interface Result {
@@ -84,7 +84,7 @@ async function findWords(pagefind: Pagefind, query: string): Promise<Found> {
   const subject = kept.join(' ');
   const [defined, headed, found] = await Promise.all([
     pagefind.search(null, { filters: { term: subject } }),
-    typed.length > 1 && !isPhrase ? withHeading(pagefind, typed.join(' ')) : [],
+    isPhrase ? [] : namedAfter(pagefind, typed.join(' ')),
     pagefind.search(subject),
   ]);
   const results = Map.groupBy([...defined.results, ...headed, ...found.results], ({ id }) => id);
@@ -105,11 +105,39 @@ async function mostWordsTogether(pagefind: Pagefind, words: string[]): Promise<s
   return words.filter(word => kept.includes(word));
 }
 
-/** The pages on which a heading contains these very words. Pagefind gives a heading little more weight than text. */
-async function withHeading(pagefind: Pagefind, phrase: string): Promise<Result[]> {
-  const results = (await pagefind.search(`"${phrase}"`)).results.slice(0, 8);
-  const pages = await Promise.all(results.map(result => result.data()));
-  return results.filter((_, index) => pages[index]!.sub_results.some(section => isHeaded(section, phrase)));
+/**
+ * The pages whose title, description, or heading contains these very words, the closest name first. Pagefind gives a
+ * heading little more weight than text.
+ */
+async function namedAfter(pagefind: Pagefind, phrase: string): Promise<Result[]> {
+  const searches = await Promise.all([pagefind.search(phrase), pagefind.search(`"${phrase}"`)]);
+  const results = searches.flatMap(search => search.results.slice(0, 8));
+  const scored = await Promise.all(
+    results.map(async result => ({ result, score: closeness(await result.data(), phrase) })),
+  );
+  return scored
+    .filter(({ score }) => score > 0)
+    .sort((a, b) => b.score - a.score)
+    .map(({ result }) => result);
+}
+
+/** From 0 to 1: how much of a heading the phrase is. In the page's own title it counts at least 0.8, in its description 0.5. */
+function closeness(
+  { meta: { title = '', description = '' }, sub_results }: Fragment,
+  phrase: string,
+): number {
+  const telling = (text: string) =>
+    letters(text)
+      .split(/\s+/)
+      .filter(word => !FILLERS.has(word)).length || 1;
+  const share = (name: string) =>
+    isHeaded({ title: name }, phrase) ? Math.min(1, telling(phrase) / telling(name)) : 0;
+  const own = share(title.replace(/^.*?: /, ''));
+  return Math.max(
+    own && 0.8 + 0.2 * own,
+    share(description) && 0.5,
+    ...sub_results.map(section => 0.9 * share(section.title)),
+  );
 }
 
 const isHeaded = ({ title }: { title: string }, phrase: string): boolean =>

@@ -7,54 +7,44 @@ import { movedAnchors, readReleased } from './moved.ts';
 
 const page = (title: string, text: string): string => `---\ntitle: ${title}\n---\n\n${text}\n`;
 
-test('what a chapter’s first page had once leads to the page that has it now', async t => {
+test('a released anchor leads to a heading, a page, or a step, and is lost if that is gone', async t => {
   const book = await readBook(
     bookFolder(t, {
-      'content/book.yaml': `parts:
-  - slug: one
-    chapters: [{ slug: a, title: A, pages: [{ slug: a-disks, title: The disks }, { slug: a-end, title: End }] }]
-`,
-      'content/docs/one/01-a.mdx': page('A', `## Start it\n\n${step('begin', 'x')}`),
-      'content/docs/one/011-a-disks.mdx': page('The disks', `## Start it\n\n## Map\n\n${step('take', 'x')}`),
-      'content/docs/one/012-a-end.mdx': page('End', '<a id="old"></a>\n\n## Map\n'),
+      'content/docs/one/01-a.mdx': page('A', '## Start it'),
+      'content/docs/one/02-b.mdx': page('B', `## Map\n\n${step('take', 'x')}`),
     }),
   );
   const released = {
-    'one/a': {
-      'start-it': 'begin',
-      'take-them': 'take',
-      map: 'take',
-      gone: 'gone',
-      card: '#map',
-      lost: '#gone',
-    },
-  };
+    'one/a': { 'start-it': true, map: 'one/b/#map', disks: 'one/b/', 'take-it': 'take', renamed: true },
+    'one/b': { card: '#map', twice: '#gone', retired: 'gone' },
+    'one/c': { map: 'one/b/#map' },
+  } as const;
   assert.deepEqual(movedAnchors(book, released), {
-    'one/a': {
-      'take-them': 'one/a-disks/#step-take',
-      map: 'one/a-disks/#map',
-      card: 'one/a-disks/#map',
-      end: 'one/a-end/',
-      old: 'one/a-end/#old',
-      'step-take': 'one/a-disks/#step-take',
-      'the-disks': 'one/a-disks/',
+    moved: {
+      'one/a': { map: 'one/b/#map', disks: 'one/b/', 'take-it': 'one/b/#step-take' },
+      'one/b': { card: 'one/b/#map' },
     },
+    lost: ['/one/a/#renamed', '/one/b/#twice', '/one/b/#retired', '/one/c/#map'],
   });
 });
 
-test('every heading of a published edition of this book still leads somewhere', async () => {
-  const book = await readBook(CHECKOUT);
-  const released = readReleased(CHECKOUT);
-  const moved = movedAnchors(book, released);
-  const lost = Object.entries(released).flatMap(([chapter, anchors]) => {
-    const first = book.chapters.find(({ page }) => page.slug === chapter);
-    const here = [
-      ...(first?.parsed.headings.map(({ anchor }) => anchor) ?? []),
-      ...(first?.parsed.ids ?? []),
-    ];
-    return Object.keys(anchors)
-      .filter(anchor => !here.includes(anchor) && !moved[chapter]?.[anchor])
-      .map(anchor => `/${chapter}/#${anchor}`);
+test('a chapter’s first page leads to the anchors of its other pages', async t => {
+  const book = await readBook(
+    bookFolder(t, {
+      'content/book.yaml': 'parts: [{ slug: one, chapters: [{ slug: a, pages: [{ slug: b }] }] }]',
+      'content/docs/one/a.mdx': page('A', 'text'),
+      'content/docs/one/b.mdx': page('B', '## Map'),
+    }),
+  );
+  assert.deepEqual(movedAnchors(book, { 'one/b': { card: '#map' } }).moved['one/a'], {
+    card: 'one/b/#map',
+    map: 'one/b/#map',
   });
-  assert.deepEqual(lost, []);
+});
+
+test('every anchor of a released edition of this book still leads to its text', async () => {
+  const { moved, lost } = movedAnchors(await readBook(CHECKOUT), readReleased(CHECKOUT));
+  assert.deepEqual(lost, [], `give these their new places in content/released.json: ${lost.join(' ')}`);
+  assert.match(moved['many-machines/scale-out']?.['a-fourth-machine'] ?? '', /scale-out-fourth\//);
+  assert.match(moved['many-machines/scale-out']?.['files-without-waiting'] ?? '', /scale-out-files\//);
 });

@@ -1,6 +1,6 @@
 declare module 'virtual:book' {
   export const outline: import('./outline.ts').ShownOutline;
-  /** Where a chapter's first page sends whoever asks it for an anchor that another page of the chapter has. */
+  /** Where a page sends whoever asks it for an anchor that it no longer has. */
   export const moved: import('./moved.ts').MovedAnchors;
   export const cover: import('./cover.ts').CoverFacts;
   export const routes: Omit<import('../../runner/book/manifest.ts').Route, 'steps'>[];

@@ -6,7 +6,7 @@ export const STANDARD_TERMS: Record<string, string> = {
   'control plane': 'one-machine/control-plane',
   'API server': 'one-machine/control-plane',
   'admission controller': 'one-machine/control-plane',
-  'encryption at rest': 'one-machine/control-plane',
+  'encryption at rest': 'one-machine/control-managers',
   etcd: 'one-machine/etcd',
   quorum: 'one-machine/etcd',
   RBAC: 'one-machine/control-access',

@@ -343,21 +343,21 @@ parts:
             ends: Your build of Traefik has passed the Gateway API's tests for HTTP.
       - slug: backups
         title: Backups
-        ends: Your cluster sends a backup to another place every night.
+        ends: Your cluster sends an encrypted off-site backup every night.
         pages:
           - slug: backups-nightly
             title: Nightly backups
-            ends: The first backup is on the target, and kfs-status watches the next ones.
+            ends: The first backup is on the target, and kfs-status monitors the next ones.
           - slug: backups-faults
             title: When a backup fails
             ends: Four backups have failed, and the earlier ones are intact.
       - slug: restoring
         title: Restoring files and volumes
-        ends: A file and three claims have come back from a backup.
+        ends: You have restored a file and three PVCs from a backup.
         pages:
           - slug: restoring-application
             title: Restore a deleted namespace
-            ends: An application has come back from the backup.
+            ends: You have restored a deleted application from the backup.
       - slug: restoring-etcd
         title: Restoring etcd
         ends: etcd has lost quorum, and you have restored it with all its data.
@@ -366,11 +366,11 @@ parts:
         ends: You have rebuilt the cluster from last night's backup.
       - slug: alerts
         title: Alerts
-        ends: You get a message when something goes bad, and when it's well again.
+        ends: You get an alert when a health check fails, and another when it recovers.
         pages:
           - slug: alerts-drills
             title: Test the alerts
-            ends: Each fault has caused one message.
+            ends: Each failure has raised exactly one alert.
       - slug: renewal
         title: Renewing certificates
         ends: Every component has a certificate for another year.

@@ -8,7 +8,7 @@ import { table } from '../terminal/table.ts';
 import { DRY_RUN, FROM, nameOf, openSession, timeOf, warnIfIncomplete } from './backup/session.ts';
 
 const HELP = `
-These commands use the programs that the chapter Backups installs. For the
+These commands use the scripts that the chapter Backups installs. For the
 backup of your keys, see kfs pki backup.`;
 
 export function register(cli: Command): void {
@@ -22,22 +22,22 @@ export function register(cli: Command): void {
     .action((_flags: object, command: Command) => list(command));
   backup
     .command('claims')
-    .description('list the claims in a backup, and those that it lacks')
+    .description('list the PVCs in a backup, and those it lacks')
     .option(...FROM)
     .action((flags: { from?: string }, command: Command) => claims(command, flags.from));
   backup
     .command('now')
-    .description('take a backup (after Ctrl-C, the machine goes on with it)')
+    .description('take a backup (after Ctrl-C, it continues on the machine)')
     .option(...DRY_RUN)
     .action((flags: { dryRun?: boolean }, command: Command) =>
       run(command, flags, ['backup-machine', 'kfs-backup-now'], {
         what: 'the backup has failed',
-        next: 'correct what the lines above say, then run the same command again',
+        next: 'fix the error above, then run the same command again',
       }),
     );
   backup
     .command('check')
-    .description('test the repository, and read a twentieth of its data back')
+    .description('check the repository, and read a twentieth of its data back')
     .option('--all', 'read all data back')
     .option(...DRY_RUN)
     .action(check);
@@ -52,7 +52,7 @@ async function check(flags: { all?: boolean; dryRun?: boolean }, command: Comman
     flags,
     remembers ? ['backup-machine', 'kfs-backup-check', option] : restic('check', '--no-lock', option),
     {
-      what: "the repository hasn't passed the test",
+      what: 'the repository failed its check',
       next: 'delete nothing on the target, and see "A damaged repository" on the page "When a backup fails"',
     },
   );

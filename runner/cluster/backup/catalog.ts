@@ -145,7 +145,7 @@ export async function findClaim(repository: Repository, backup: Backup, claim: s
       'refused',
       `${claim} isn't in the backup, because its class is neither block nor shared`,
       {
-        next: 'for future backups, copy its files to a claim of one of these classes',
+        next: 'for future backups, copy its files to a PVC of one of these StorageClasses',
       },
     );
   const claims = volumes.flatMap(volume => volume.claim ?? []);

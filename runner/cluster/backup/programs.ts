@@ -116,7 +116,7 @@ export class BackupPrograms {
   #assertSuccess(ended: { failed: boolean; exitCode?: number | undefined }, failure: Failure): void {
     if (!ended.failed) return;
     if (this.#output.signal?.aborted)
-      throw new KfsError('interrupted', 'you stopped the command', { next: 'to go on, run it again' });
+      throw new KfsError('interrupted', 'you stopped the command', { next: 'to resume, run it again' });
     if (ended.exitCode !== NO_CONNECTION)
       throw failure instanceof KfsError ? failure : failure(ended.exitCode);
     throw new KfsError('machine-unreachable', 'no machine that takes backups answers', {

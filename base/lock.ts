@@ -36,7 +36,7 @@ export function tryLock(file: string): Lock | undefined {
     database?.close();
     const { errcode = 0, message } = cause as { errcode?: number; message: string };
     if ((errcode & 0xff) === SQLITE_BUSY) return undefined;
-    throw new KfsError('state-broken', `cannot write the lock ${file}: ${message}`, {
+    throw new KfsError('state-broken', `can't write the lock ${file}: ${message}`, {
       next: `make ${dirname(file)} writable; the lock itself must be an empty file`,
       cause,
     });

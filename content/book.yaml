@@ -102,7 +102,7 @@ parts:
     chapters:
       - slug: prerequisites
         title: Prerequisites
-        ends: Your workstation is ready, your plan is valid, and the software is there.
+        ends: Your workstation is ready, your plan is valid, and the mirror holds the cluster's binaries.
         pages:
           - slug: hardware
             title: The hardware report

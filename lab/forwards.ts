@@ -47,9 +47,9 @@ export const resumeForwards = (paths: LabPaths, keeperPid: string): Promise<void
 async function resume(paths: LabPaths, keeperPid: string, known: Forward): Promise<void> {
   if (isRunning(paths, keeperPid, known)) return;
   const listener = await listen(known.outside).catch(cause => {
-    const what = `another program uses port ${known.outside}, which should lead to ${known.address}:${known.port}`;
+    const what = `another program uses port ${known.outside}, which the lab forwards to ${known.address}:${known.port}`;
     throw new KfsError('lab-failed', what, {
-      next: `end that program, or delete ${paths.forwards} to get other ports`,
+      next: `stop that program, or delete ${paths.forwards} to get other ports`,
       cause,
     });
   });
@@ -84,7 +84,7 @@ async function handOver(paths: LabPaths, keeperPid: string, to: Forward, listene
     child.nodeChildProcess.send('listener', listener);
     await child.getOneMessage();
   } catch (cause) {
-    throw new KfsError('lab-failed', `the way to ${to.address}:${to.port} in the lab didn't open`, {
+    throw new KfsError('lab-failed', `port forwarding to ${to.address}:${to.port} in the lab didn't start`, {
       next: 'kfs lab status',
       cause,
     });

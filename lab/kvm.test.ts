@@ -12,7 +12,7 @@ test('an emulation failure shows that it does not, and is the reason that is tol
     works: false,
     why: "a stock kernel doesn't boot with KVM: KVM internal error. Suberror: 1",
   });
-  assert.match(judge('').why, /no answer in time/);
+  assert.match(judge('').why, /timed out/);
 });
 
 test('KFS_LAB_KVM turns KVM off, and a value that means nothing is refused', () => {

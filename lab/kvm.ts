@@ -62,7 +62,7 @@ export function judge(output: string): KvmAnswer {
   const told = output.match(
     /KVM internal error[^\r\n]*|Kernel panic[^\r\n]*|[^\r\n]*failed to initialize kvm[^\r\n]*/i,
   )?.[0];
-  return { works: false, why: `a stock kernel doesn't boot with KVM: ${told ?? 'no answer in time'}` };
+  return { works: false, why: `a stock kernel doesn't boot with KVM: ${told ?? 'the test boot timed out'}` };
 }
 
 async function tryBoot(emulator: Emulator, kernel: string): Promise<string> {

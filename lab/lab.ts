@@ -71,7 +71,7 @@ export class Lab {
   async up(options: UpOptions): Promise<LabStatus> {
     const report = options.report ?? (() => {});
     await mkdir(this.paths.root, { recursive: true, mode: 0o700 });
-    const lock = await takeLock(this.paths.upLock, 'the lab ready', options);
+    const lock = await takeLock(this.paths.upLock, 'the lab', options);
     try {
       await this.clearUp();
       const given = options.settings ?? {};
@@ -103,7 +103,7 @@ export class Lab {
       writeSsh(this.paths, plan.machines);
       this.remember(spec);
       await this.resumeServers(report);
-      report({ phase: 'network', done: 1, total: 1, text: 'the network is there' });
+      report({ phase: 'network', done: 1, total: 1, text: 'the network is up' });
       return (await ask(this.paths.socket, { type: 'status' }))!;
     } finally {
       await lock.release();
@@ -207,7 +207,7 @@ export class Lab {
   /** For work on disks: no other such work goes on meanwhile, and no machine is switched on. */
   private async withDisks<T>(work: () => Promise<T>, report?: Report): Promise<T> {
     await mkdir(this.paths.root, { recursive: true, mode: 0o700 });
-    const up = await takeLock(this.paths.upLock, 'the lab ready', { report });
+    const up = await takeLock(this.paths.upLock, 'the lab', { report });
     try {
       const disks = await takeLock(this.paths.disksLock, 'a saved state');
       try {
@@ -416,6 +416,10 @@ function withOthers(plan: LabPlan, other: LabPlan): LabPlan {
 export const labExists = (dir: string): boolean => existsSync(labPaths(dir).spec);
 
 const olderKeeper = (): KfsError =>
-  new KfsError('lab-failed', "an earlier edition has started this lab, and can't do that", {
-    next: 'start the lab again: kfs lab down && kfs lab up',
-  });
+  new KfsError(
+    'lab-failed',
+    "this lab was started by an earlier edition, which doesn't support this command",
+    {
+      next: 'start the lab again: kfs lab down && kfs lab up',
+    },
+  );

@@ -132,10 +132,10 @@ async function startFailure(log: string): Promise<KfsError> {
   if (told) {
     const { message, next } = JSON.parse(told[1]!) as { message: string; next?: string };
     return new KfsError('host-unsupported', message, {
-      next: next ?? 'kfs lab probe tells what this host allows',
+      next: next ?? 'see what this host allows: kfs lab probe',
     });
   }
   return new KfsError('host-unsupported', `the lab's namespace couldn't be created:\n${text.trim()}`, {
-    next: 'kfs lab probe tells what this host allows',
+    next: 'see what this host allows: kfs lab probe',
   });
 }

@@ -24,6 +24,6 @@ export async function ensurePrograms(report: Report, signal?: AbortSignal): Prom
   await ensurePackages(hostPackages(), text => report({ phase: 'packages', done: 0, total: 1, text }));
   await borrowTools(LAB_TOOLS, report, signal).catch(async (error: Error) => {
     if (signal?.aborted || (await lackingTools(LAB_TOOLS)).some(name => !WAY_OUT.includes(name))) throw error;
-    report({ phase: 'packages', done: 0, total: 1, text: `continuing without a way out: ${error.message}` });
+    report({ phase: 'packages', done: 0, total: 1, text: `continuing without an uplink: ${error.message}` });
   });
 }

@@ -62,7 +62,7 @@ function tun(): Finding {
     accessSync('/dev/net/tun', constants.R_OK | constants.W_OK);
     return { ...base, ok: true, why: 'this user can open it' };
   } catch {
-    const why = "this user can't open /dev/net/tun, so machines get no network card";
+    const why = "this user can't open /dev/net/tun, so machines get no network interface";
     return {
       ...base,
       ok: false,
@@ -135,7 +135,7 @@ function programs(): Finding {
   return {
     ...base,
     ok: false,
-    why: `missing: ${names} (\`up\` installs them if it may)`,
+    why: `missing: ${names} (\`up\` installs them if sudo needs no password)`,
     next: installLine(missing),
   };
 }

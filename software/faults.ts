@@ -143,6 +143,6 @@ export function faultsInWords({ data, components }: Faults): string {
   ]);
   if (clean.length > 0) lines.push(`no known vulnerabilities: ${clean.join(', ')}`);
   if (bad.length > 0) lines.push('for details of a vulnerability, add its name to https://pkg.go.dev/vuln/');
-  lines.push(`(data: Go vulnerability database, go.dev/security/vuln, of ${data}; licence CC BY 4.0)`);
+  lines.push(`(data: Go vulnerability database, go.dev/security/vuln, of ${data}; license CC BY 4.0)`);
   return `${lines.join('\n')}\n`;
 }

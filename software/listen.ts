@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { KfsError } from '../base/errors.ts';
 
 const NEXT: Record<string, string> = {
-  EADDRINUSE: 'end the program that uses this port, or choose another port with --port',
+  EADDRINUSE: 'stop the program that uses this port, or choose another port with --port',
   EADDRNOTAVAIL:
     "correct network.workstation in the plan, or use --address, because this computer doesn't have that address",
   EACCES: 'choose a port above 1023 with --port, because lower ones need root',

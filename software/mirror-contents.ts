@@ -20,7 +20,7 @@ const missing = (mirror: string): KfsError =>
 export interface WrongFile {
   /** Path in the mirror. */
   file: string;
-  why: 'is missing' | 'is not what SHA256SUMS says';
+  why: 'is missing' | 'differs from its digest in SHA256SUMS';
 }
 
 /** Files of the mirror that are missing or not what its `SHA256SUMS` says; empty when all is well. */
@@ -31,7 +31,7 @@ export async function verifyMirror(mirror: string): Promise<WrongFile[]> {
   for (const [file, hex] of Object.entries(sums)) {
     const path = join(mirror, file);
     if (!existsSync(path)) wrong.push({ file, why: 'is missing' });
-    else if ((await sha256(path)) !== hex) wrong.push({ file, why: 'is not what SHA256SUMS says' });
+    else if ((await sha256(path)) !== hex) wrong.push({ file, why: 'differs from its digest in SHA256SUMS' });
   }
   return wrong;
 }

@@ -65,7 +65,7 @@ test('files that changed or went away are named, and filling again puts them rig
   writeFileSync(one, 'other bytes\n');
   rmSync(two);
   assert.deepEqual(await verifyMirror(mirror), [
-    { file: `${FOLDER}/one`, why: 'is not what SHA256SUMS says' },
+    { file: `${FOLDER}/one`, why: 'differs from its digest in SHA256SUMS' },
     { file: `${FOLDER}/two`, why: 'is missing' },
   ]);
   await fillMirror(mirror, built, options);
@@ -136,7 +136,7 @@ test('a file that grew in the cache is not trusted for its name', async t => {
   const { mirror, built } = await filled(t);
   appendFileSync(join(built[0]?.folder ?? '', 'one'), 'x');
   assert.deepEqual(await verifyMirror(mirror), [
-    { file: `${FOLDER}/one`, why: 'is not what SHA256SUMS says' },
+    { file: `${FOLDER}/one`, why: 'differs from its digest in SHA256SUMS' },
   ]);
 });
 
@@ -184,7 +184,7 @@ test('filling makes no damaged file right that it has not itself put there', asy
   appendFileSync(join(mirror, IMAGE_PATH, 'initrd'), 'x');
   await fillMirror(mirror, built, options);
   assert.deepEqual(await verifyMirror(mirror), [
-    { file: `${IMAGE_PATH}/initrd`, why: 'is not what SHA256SUMS says' },
+    { file: `${IMAGE_PATH}/initrd`, why: 'differs from its digest in SHA256SUMS' },
   ]);
 });
 

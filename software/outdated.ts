@@ -38,7 +38,7 @@ async function newestModule(component: Component, builder: Builder): Promise<str
   const [program = ''] = Object.values({ ...component.go?.programs, ...component.go?.tests });
   const module = owningModule(readFileSync(join(component.folder, 'go.mod'), 'utf8'), program);
   if (!module) return undefined;
-  const what = `asking for newer versions of ${component.name}`;
+  const what = `looking for newer versions of ${component.name}`;
   const asked = await runWithGo(
     builder,
     ['go', 'list', '-m', '-f', '{{.Version}}', `${module.path}@latest`],
@@ -59,7 +59,7 @@ export function owningModule(goMod: string, program: string): { path: string; ve
 async function newestPackage(name: string, builder: Builder): Promise<string | undefined> {
   const script = `${APT_IN_TMP}\napt-get -qq update && apt-cache policy ${name}`;
   const asked = await builder.run(['sh', '-c', script], {
-    what: `asking Debian for newer versions of ${name}`,
+    what: `searching Debian for newer versions of ${name}`,
   });
   return asked.output.match(/^ *Candidate: (\S+)$/m)?.[1];
 }

@@ -17,7 +17,9 @@ const SEEK = `
   }`;
 
 export async function extentsOf(file: string): Promise<Extent[]> {
-  const { output } = await run(['perl', '-e', SEEK, file], { what: `looking where ${file} has data` });
+  const { output } = await run(['perl', '-e', SEEK, file], {
+    what: `finding the allocated blocks of ${file}`,
+  });
   return output
     .split('\n')
     .filter(Boolean)

@@ -94,7 +94,7 @@ export async function decideBoot(context: BootContext): Promise<Boot> {
   if (network) return { from: 'network', ...network };
   throw new KfsError(
     'lab-failed',
-    `${machine.name} has nothing to boot, because its disk is empty, and there is no installer, neither on a stick nor in the network`,
+    `${machine.name} has nothing to boot, because its disk is empty, and there is no installer on a USB stick or on the network`,
     {
       next: `create a stick (kfs run os-stick), plug it in (kfs lab stick ${machine.name} FILE), and switch the machine on again; or arm it (kfs install arm ${machine.name}) and wait until \`kfs install serve --boot\` is ready; or try a small Debian in another state directory: kfs --state DIR lab up --image test`,
     },

@@ -34,7 +34,7 @@ test('the next server is asked for a file that is gone, and other bytes are refu
       () => {},
       {},
     );
-  await assert.rejects(from('gone'), /no server has sent.*\n.*gone.*404/);
+  await assert.rejects(from('gone'), /couldn't be fetched from any server.*\n.*gone.*404/);
   await assert.rejects(from('wrong'), /has the digest/);
   assert.equal((await from('gone', 'right')).version, 'right');
   assert.equal(readFileSync(file, 'utf8'), 'right');

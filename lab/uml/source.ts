@@ -76,7 +76,11 @@ export async function fetchSource(
       failures.push(`\n    ${error.message}`);
     }
   }
-  throw new KfsError('lab-failed', `no server has sent the source of the lab's kernel:${failures.join('')}`, {
-    next: 'check your connection, then run the same command again',
-  });
+  throw new KfsError(
+    'lab-failed',
+    `the source of the lab's kernel couldn't be fetched from any server:${failures.join('')}`,
+    {
+      next: 'check your connection, then run the same command again',
+    },
+  );
 }

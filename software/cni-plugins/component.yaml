@@ -1,4 +1,4 @@
-about: The small programs that give a pod its network card and address.
+about: The CNI plugins, which give a pod its network interface and address.
 version: 1.9.1
 licence: Apache-2.0
 home: https://www.cni.dev

@@ -1,4 +1,4 @@
-about: Fetches images, unpacks them and keeps containers running.
+about: The container runtime, which pulls and unpacks images and runs containers.
 version: 2.4.3
 licence: Apache-2.0
 home: https://containerd.io

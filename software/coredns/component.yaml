@@ -1,4 +1,4 @@
-about: Answers the pods' questions for names.
+about: The cluster's DNS server.
 version: 1.15.0
 licence: Apache-2.0
 home: https://coredns.io

@@ -1,4 +1,4 @@
-about: Kubernetes' own helpers for a storage driver. They turn claims, larger sizes, and snapshots into calls of the driver.
+about: Kubernetes' CSI sidecars, which turn PersistentVolumeClaims, resizes, and snapshots into calls to a driver.
 version: 6.4.1
 licence: Apache-2.0
 home: https://kubernetes-csi.github.io/docs/sidecar-containers.html

@@ -1,4 +1,4 @@
-about: The cluster's database, whose machines decide by majority.
+about: The cluster's database, a replicated key-value store.
 version: 3.7.4
 licence: Apache-2.0
 home: https://etcd.io

@@ -1,4 +1,4 @@
-about: The tests that compare a front door with the specification of Gateway API, and the server that they route to.
+about: The conformance tests of the Gateway API, and the backend that they route to.
 version: 1.7.0
 licence: Apache-2.0
 home: https://gateway-api.sigs.k8s.io/concepts/conformance/

@@ -1,4 +1,4 @@
-about: Gives an address to the healthiest of several machines. Debian's own package brings SNMP and Perl with it.
+about: Assigns a virtual IP to the healthiest of several machines. Debian's own package depends on SNMP and Perl.
 version: 2.3.3
 licence: GPL-2.0-or-later
 home: https://www.keepalived.org

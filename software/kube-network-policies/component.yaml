@@ -1,4 +1,4 @@
-about: Enforces NetworkPolicies, by being asked about the first packet of a connection.
+about: Enforces NetworkPolicies by inspecting the first packet of each connection.
 version: 0.8.0
 licence: Apache-2.0
 home: https://github.com/kubernetes-sigs/kube-network-policies

@@ -1,4 +1,4 @@
-about: Makes a directory for each volume that a pod claims, on a local disk or a shared file system.
+about: Creates a directory for each PersistentVolumeClaim, on a local disk or a shared file system.
 version: 0.0.37
 licence: Apache-2.0
 home: https://github.com/rancher/local-path-provisioner

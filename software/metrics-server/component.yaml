@@ -1,4 +1,4 @@
-about: Collects what kubelets measure, for kubectl top and for autoscaling.
+about: Collects resource metrics from the kubelets, for kubectl top and for autoscaling.
 version: 0.9.1
 licence: Apache-2.0
 home: https://github.com/kubernetes-sigs/metrics-server

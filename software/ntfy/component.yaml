@@ -1,4 +1,4 @@
-about: Passes messages on to phones. The lab sends its alerts there.
+about: Sends push notifications to phones. The lab sends its alerts there.
 version: 2.11.0
 licence: Apache-2.0 OR GPL-2.0-only
 home: https://ntfy.sh

@@ -97,6 +97,6 @@ test('damage to a file that cache and mirror share is not written into the lists
   await placeImage(image, mirror);
   appendFileSync(join(image, 'os.raw.zst'), 'x');
   await placeImage(image, mirror);
-  const why = 'is not what SHA256SUMS says';
+  const why = 'differs from its digest in SHA256SUMS';
   assert.deepEqual(await verifyMirror(mirror), [{ file: `${IMAGE_PATH}/os.raw.zst`, why }]);
 });

@@ -1,4 +1,4 @@
-about: Keeps container images and hands them out, on the cluster itself.
+about: Stores and serves container images, on the cluster itself.
 version: 3.1.2
 licence: Apache-2.0
 home: https://distribution.github.io/distribution

@@ -1,4 +1,4 @@
-about: Keeps encrypted backups, and stores equal data only once.
+about: Stores encrypted, deduplicated backups.
 version: 0.18.0
 licence: BSD-2-Clause
 home: https://restic.net

@@ -1,4 +1,4 @@
-about: The front door, which passes each HTTP request on to the site that it names.
+about: The ingress controller, which routes each HTTP request to the site that it names.
 version: 3.8.3
 licence: MIT
 home: https://traefik.io/traefik

@@ -121,7 +121,7 @@ async function namedAfter(pagefind: Pagefind, phrase: string): Promise<Result[]>
     .map(({ result }) => result);
 }
 
-/** From 0 to 1: how much of a heading the phrase is. In the page's own title it counts at least 0.8, in its description 0.5. */
+/** From 0 to 1: how clearly the page's own title, a heading, or its description names the phrase as its subject. */
 function closeness(
   { meta: { title = '', description = '' }, sub_results }: Fragment,
   phrase: string,
@@ -129,15 +129,17 @@ function closeness(
   const telling = (text: string) =>
     letters(text)
       .split(/\s+/)
-      .filter(word => !FILLERS.has(word)).length || 1;
-  const share = (name: string) =>
-    isHeaded({ title: name }, phrase) ? Math.min(1, telling(phrase) / telling(name)) : 0;
+      .filter(word => !FILLERS.has(word));
+  const wanted = telling(phrase);
+  const share = (name: string): number => {
+    if (!isHeaded({ title: name }, phrase)) return 0;
+    const words = telling(name);
+    const opens = words[0] === wanted[0];
+    return Math.min(1, Math.max(wanted.length / (words.length || 1), opens ? 0.6 : 0));
+  };
   const own = share(title.replace(/^.*?: /, ''));
-  return Math.max(
-    own && 0.8 + 0.2 * own,
-    share(description) && 0.5,
-    ...sub_results.map(section => 0.9 * share(section.title)),
-  );
+  const headings = sub_results.map(section => 0.9 * share(section.title));
+  return Math.max(own && 0.8 + 0.2 * own, share(description) && 0.5, ...headings);
 }
 
 const isHeaded = ({ title }: { title: string }, phrase: string): boolean =>

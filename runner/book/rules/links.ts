@@ -50,7 +50,7 @@ function linkProblem(
   const page = pages.get(address);
   if (!page && !site.programs.includes(address))
     return { what: 'leads nowhere', mend: `the nearest pages are ${nearest(address, [...pages.keys()])}` };
-  if (!path.endsWith('/')) return { what: "doesn't end with a slash", mend: `write ${path}/` };
+  if (!/^[^?]*\/(\?|$)/.test(path)) return { what: "doesn't end with a slash", mend: `write /${address}/` };
   return page && anchor !== undefined ? anchorProblem(page, anchor, site) : null;
 }
 

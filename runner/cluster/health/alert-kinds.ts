@@ -34,7 +34,7 @@ export const ALERT_KINDS = new Map<string, AlertKind>(
     names: urgent("The machine can't resolve the cluster's names.", 'cat /etc/hosts', PAGES.base),
     firewall: urgent("The firewall isn't loaded.", 'systemctl status nftables', PAGES.firewall),
     certificates: patient(
-      'A certificate expires soon. Act at once if it has expired.',
+      'A certificate expires soon. This is urgent only if it has already expired.',
       'kfs renew',
       PAGES.renew,
     ),

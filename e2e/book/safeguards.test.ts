@@ -75,6 +75,13 @@ test('a bootstrap token that looks like a number reaches the API as text', () =>
     assert.deepEqual(Object.values(parse(field.replace(/\$\{.*\}/, '12e345'))), ['12e345']);
 });
 
+test('the test of the disks names only the full ones when it fails', async () => {
+  const seen = await isolated(`${writes('base-status', 'disks.sh', '/mnt/status')}
+df() { printf 'Use%% Mounted\\n40%% /\\n%s /var\\n' "$use"; }
+for use in 85% 86%; do (. /mnt/status) || echo BAD; done`);
+  assert.deepEqual(seen, ['used: / 40% /var 85%', 'nearly full: /var 86%', 'BAD']);
+});
+
 test('kfs-status fails 60 days before the first certificate ends', async () => {
   const seen = await isolated(`${writes('base-status-certificates', 'certificates.sh', '/mnt/status')}
 sed -i 's|/etc/|/mnt/|g' /mnt/status

@@ -32,7 +32,7 @@ procedures:
     [theft-login-create, theft-login-add, theft-login-switch, theft-login-only, os-reader-key, os-config, backup-keys]
   renew:
     [renew-issue, etcd-keys, base-services-ca, base-registry-keys, control-keys, node-keys, renew-kubelets,
-     node-metrics, apps-certificate, apps-certificate-status, renew-in-use, backup-keys]
+     apps-certificate, apps-certificate-status, node-metrics, renew-in-use, backup-keys]
   replace-disk: [disk-forget, ceph-osd-former, ceph-osd, ceph-osd-key, disk-copies]
   shutdown: [shutdown-all]
 # The ways through the book. With `has`, a route leaves out all drills, and the lessons of pages that aren't in `lessons`.

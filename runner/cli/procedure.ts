@@ -6,7 +6,7 @@ import { findStep } from '../book/order.ts';
 import { openOrAttach } from '../cluster/open.ts';
 import { startingOver } from '../cluster/procedure/preconditions.ts';
 import { ProcedureProgress } from '../cluster/procedure/progress.ts';
-import { type Operator, stepsOf } from '../cluster/procedure/run.ts';
+import { needsUpgrade, type Operator, stepsOf } from '../cluster/procedure/run.ts';
 import { cellStage, inOrder, type StagedCell } from '../cluster/procedure/stages.ts';
 import { assertHere } from '../journal/handover.ts';
 import { loadPlan } from '../plan/load.ts';
@@ -140,6 +140,8 @@ export interface Procedure {
   verify?(): void;
 }
 
+const UPGRADE_FIRST = 'run the steps that have changed with `kfs upgrade`, then run the same command again';
+
 export async function runCommand(
   context: Globals,
   flags: ProcedureFlags & { destroy?: string[] },
@@ -161,7 +163,9 @@ export async function runCommand(
     );
     if (flags.dryRun) return printCells(context, stage.cells());
     await prepare?.();
-    assertFinished(await stage.run(), what, advice);
+    const obstacle = await stage.run();
+    const isBehind = obstacle?.cell && needsUpgrade(operator, obstacle);
+    assertFinished(obstacle, what, isBehind ? { [obstacle.cell!.step]: UPGRADE_FIRST } : advice);
     progress.finish();
     verify?.();
     printLine(context, { procedure: name, done: true, ...(skipped.length > 0 && { skipped }) }, done);

@@ -14,7 +14,7 @@ import { Simulation } from '../../run/testing/simulation.ts';
 import { CHECKOUT, statePaths } from '../../state.ts';
 import { stepsThatDeliver } from '../testing/delivering.ts';
 import { ProcedureProgress } from './progress.ts';
-import { runProcedure, stepsOf, unsaved } from './run.ts';
+import { needsUpgrade, runProcedure, stepsOf, unsaved } from './run.ts';
 import { operatorOf } from './testing/operator.ts';
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
@@ -56,6 +56,18 @@ for (const name of ['restore-etcd', 'renew', 'replace-disk', 'shutdown']) {
     );
   });
 }
+
+// kfs upgrade refuses a machine with a certificate that expires soon, so the renewal must get that far without it.
+test('after an update of the book, a renewal reaches all machines before it asks for an upgrade', async () => {
+  const steps = manifest.steps.map(step => (step.id === 'node-token' ? { ...step, digest: 'newer' } : step));
+  const operator = operatorOf(finished.under(three, { ...manifest, steps }));
+  const obstacle = (await runProcedure(operator, stepsOf(operator, 'renew'), unsaved()))!;
+  assert.equal(obstacle.cell?.step, 'node-metrics');
+  for (const id of ['control-keys', 'node-keys', 'apps-certificate-status'])
+    assert.ok(operator.asked.includes(`${id} n3`), id);
+  assert.equal(needsUpgrade(operator, obstacle), true);
+  assert.equal(needsUpgrade(operatorOf(finished), obstacle), false);
+});
 
 test('a run that Ctrl-C left before its start is made up for in the same command', async () => {
   const operator = operatorOf(finished.under(three));

@@ -91,6 +91,14 @@ export async function runSteps(operator: Operator, selection: Selection, mode: R
   return { ...second, results: [...done, ...second.results] };
 }
 
+/** Whether a step was refused because a step that it needs has changed, as after an update of the book. */
+export function needsUpgrade({ runner }: Pick<Operator, 'runner'>, { kind, cell }: Obstacle): boolean {
+  if (kind !== 'stuck' || !cell) return false;
+  const manifest = runner.manifest();
+  const needs = directNeeds(manifest.steps, stepById(manifest, cell.step)).map(({ step }) => step.id);
+  return runner.cells().some(({ step, status }) => status === 'stale' && needs.includes(step));
+}
+
 /** A check that failed during the fault would keep the step from running, although it passes by now. */
 async function proveNeeds({ runner, run }: Operator, id: string): Promise<Round | undefined> {
   const manifest = runner.manifest();

@@ -18,6 +18,8 @@ export interface Edition {
 }
 
 export const EDITIONS: Edition[] = [
+  // Its backups, alerts, and routes borrowed the certificates of other components.
+  { name: 'fourth-edition', commit: '83e76ba', minutes: 40, disk: '32', machines: 1 },
   { name: 'third-edition', commit: '8afd7c4', minutes: 40, disk: '32', machines: 1 },
   // On several machines, it shortened the timeouts of Ceph and Kubernetes, and mounted a volume with a script.
   { name: 'second-edition', commit: 'caddd5e', minutes: 130, disk: '32', machines: 3 },

@@ -30,7 +30,7 @@ test('each part appears when the machines get it, and links to its chapter', asy
   await page.goto(runner.at('/basics/files/'));
   await page.getByRole('link', { name: 'Cluster', exact: true }).click();
   await expect(verdict(page)).toHaveText('All 3 machines are up.');
-  await expect(part(page, 'etcd')).toContainText('Comes with Bootstrap etcd');
+  await expect(part(page, 'etcd')).toContainText('You build it in Bootstrap etcd');
   await expect(part(page, 'ceph').getByRole('link')).toHaveAttribute('href', '/one-machine/ceph/');
   await expect(page.getByRole('button', { name: 'Cut power' })).toHaveCount(0);
   await expectAccessible(page);

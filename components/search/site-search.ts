@@ -33,7 +33,7 @@ class SiteSearch extends HTMLElement {
     });
     this.#dialog.addEventListener('click', ({ target }) => {
       const marks = (target as Element).closest('a')?.querySelectorAll('mark');
-      if (marks) revealWords([...marks].map(mark => mark.textContent));
+      if (marks) revealWords([...marks].flatMap(mark => mark.textContent.match(/[\p{L}\p{N}]+/gu) ?? []));
       if (target === this.#dialog || (target as Element).closest('a, [data-close-modal]'))
         this.#dialog.close();
     });

@@ -20,6 +20,7 @@ import { exitOrSet } from './rules/exit-or-set.ts';
 import { frontmatter } from './rules/frontmatter.ts';
 import { hands } from './rules/hands.ts';
 import { headings } from './rules/headings.ts';
+import { type KnownSteps, knownStepFindings } from './rules/known-steps.ts';
 import { links, type Site } from './rules/links.ts';
 import { oneForm } from './rules/one-form.ts';
 import { pythonPrograms } from './rules/python-programs.ts';
@@ -38,6 +39,8 @@ export type { KnownVariable } from './rules/variables.ts';
 export interface LintOptions {
   /** What a plan defines. */
   variables: readonly KnownVariable[];
+  /** Only for the book that belongs to this runner. */
+  known?: KnownSteps | undefined;
   /** Program to use for shellcheck. */
   shellcheck?: string;
 }
@@ -90,6 +93,7 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
       ...turnFindings(book.manifest),
       ...drillFindings(book.manifest),
       ...referenceFindings(book.outline, book.manifest),
+      ...(options.known && book.findings.length === 0 ? knownStepFindings(options.known, book.manifest) : []),
     ]),
     notices: linted.flatMap(({ notice }) => notice ?? []),
     chapters: book.manifest.chapters.length,

@@ -1,8 +1,10 @@
 /** What all commands share that run a procedure of the book: their options, the runner, and the way they end. */
+
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
 import { compileBook } from '../book/compile.ts';
 import { findStep } from '../book/order.ts';
+import { COMMITS } from '../cluster/known-steps.ts';
 import { openOrAttach } from '../cluster/open.ts';
 import { startingOver } from '../cluster/procedure/preconditions.ts';
 import { ProcedureProgress } from '../cluster/procedure/progress.ts';
@@ -126,8 +128,6 @@ export interface Procedure {
   about?: string;
   /** Leaves the other machines alone. */
   only?: string[];
-  /** The point of no return. Until this step is done everywhere, each attempt begins with the first step again. */
-  commit?: string;
   /** A step that runs first, on the machines that lack it. */
   installs?: string;
   /** Finds the machines that are down and are skipped. A dry run doesn't call it. */
@@ -145,7 +145,7 @@ const UPGRADE_FIRST = 'run the steps that have changed with `kfs upgrade`, then 
 export async function runCommand(
   context: Globals,
   flags: ProcedureFlags & { destroy?: string[] },
-  { name, what, done, about, only: named, commit, installs, skip, advice, prepare, verify }: Procedure,
+  { name, what, done, about, only: named, installs, skip, advice, prepare, verify }: Procedure,
 ): Promise<void> {
   await operate(context, flags, async operator => {
     const progress = new ProcedureProgress(context.paths, name).begin(about);
@@ -159,7 +159,7 @@ export async function runCommand(
       );
     const stage = inOrder(
       cellStage(operator, missing),
-      startingOver(operator, stepsOf(operator, name), progress, { commit, only }),
+      startingOver(operator, stepsOf(operator, name), progress, { commit: COMMITS[name], only }),
     );
     if (flags.dryRun) return printCells(context, stage.cells());
     await prepare?.();

@@ -1,8 +1,11 @@
-/** `kfs lint`: what is wrong with the book, each with its line and how to mend it. */
-import { join, relative } from 'node:path';
+/** `kfs lint`: what is wrong with the book, each with its line and how to fix it. */
+
+import { join, relative, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { type Finding, formatFinding } from '../../book/finding.ts';
+import { KNOWN_STEPS } from '../../cluster/known-steps.ts';
 import { VARIABLES } from '../../plan/variables.ts';
+import { CHECKOUT } from '../../state.ts';
 import { type Globals, globals, paint } from '../context.ts';
 import { EXIT } from '../exit.ts';
 
@@ -38,7 +41,11 @@ export function register(cli: Command): void {
 
 async function lint({ book, json }: Globals): Promise<void> {
   const { lintBook } = await import('../../book/lint.ts');
-  const result = await lintBook(book, { variables: VARIABLES });
+  const known = { ids: KNOWN_STEPS, file: join(CHECKOUT, 'runner/cluster/known-steps.ts') };
+  const result = await lintBook(book, {
+    variables: VARIABLES,
+    known: resolve(book) === CHECKOUT ? known : undefined,
+  });
   const findings = result.findings.map(finding => withPathFromHere(finding, book));
   if (findings.length > 0) process.exitCode = EXIT.failed;
   if (json) {
@@ -55,7 +62,7 @@ async function lint({ book, json }: Globals): Promise<void> {
 
 /** As a terminal or an editor can open it. */
 function withPathFromHere(finding: Finding, book: string): Finding {
-  const path = relative(process.cwd(), join(book, finding.place.file));
+  const path = relative(process.cwd(), resolve(book, finding.place.file));
   return { ...finding, place: { ...finding.place, file: path } };
 }
 

@@ -33,7 +33,6 @@ async function loginKey(flags: ProcedureFlags, command: Command): Promise<void> 
     });
   await runCommand(context, flags, {
     name: 'replace-login-key',
-    commit: 'theft-login-switch',
     what: 'the replacement',
     done: 'the machines now accept only the new key. Keep a copy elsewhere: kfs backup now, or kfs pki backup FILE',
   });
@@ -63,7 +62,6 @@ async function disk(machine: string, flags: ProcedureFlags & { destroy?: string 
       done: 'Ceph has all replicas of your data again',
       about: machine,
       only: [machine],
-      commit: 'ceph-osd',
     },
   );
 }

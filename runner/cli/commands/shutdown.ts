@@ -1,6 +1,8 @@
 /** `kfs shutdown`: switches all machines off, without leaving one waiting for Ceph. */
+
 import type { Command } from 'commander';
 import { type ErrorCode, KfsError } from '../../../base/errors.ts';
+import { STEPS } from '../../cluster/known-steps.ts';
 import { unreachedMachines } from '../../cluster/unreached.ts';
 import { loadPlan } from '../../plan/load.ts';
 import { globals } from '../context.ts';
@@ -32,7 +34,7 @@ function shutdown(flags: ProcedureFlags, command: Command): Promise<void> {
     name: 'shutdown',
     what: 'the shutdown',
     done: 'the machines are shutting down. Power them on again in any order',
-    installs: 'shutdown-unit',
+    installs: STEPS.shutdown.unit,
     async skip() {
       const plan = loadPlan(context.paths.plan);
       unreached = await unreachedMachines(plan, context.paths);

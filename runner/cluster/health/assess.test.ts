@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { KfsError } from '../../../base/errors.ts';
+import { STEPS } from '../known-steps.ts';
 import { assess } from './assess.ts';
 import type { Health, PartId } from './model.ts';
 import { parsePulse } from './pulse.ts';
 import type { Seen } from './seen.ts';
-import { VOLUMES_STEP } from './summaries.ts';
 import { fresh, NOW, wellCluster } from './testing/seen.ts';
 
 const part = ({ parts }: Health, id: PartId) => parts.find(part => part.id === id)!;
@@ -204,7 +204,7 @@ test('an answer that is old, or that counts on a dead machine, gets no tick', ()
 test('volumes without a backup, and three machines without Scale out, get attention', () => {
   const seen = wellCluster();
   delete seen.machines.get('n2')!.pulse.value!.keepalived;
-  seen.workstation.built.add(VOLUMES_STEP);
+  seen.workstation.built.add(STEPS.health.volumes);
   assert.match(assess(seen).warnings[0]!.text, /can’t move to n2/);
   const after = (name: string, ok: boolean, text: string) => {
     seen.machines.get(name)!.status.value!.push({ name: 'backup', ok, text });

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readBook } from '../../book/compile.ts';
 import { CHECKOUT } from '../../state.ts';
+import { STEPS } from '../known-steps.ts';
 import { cureOfTest } from './cures.ts';
 import { PAGES } from './pages.ts';
 import { SUBJECTS } from './parts.ts';
-import { VOLUMES_STEP } from './summaries.ts';
 
 const book = await readBook(CHECKOUT);
 
@@ -39,5 +39,5 @@ test('a test of kfs-status that the book installs has a cure of its own', () => 
 });
 
 test('health and joining agree on the step that brings volumes', () => {
-  assert.equal(VOLUMES_STEP, book.manifest.hooks.volumes);
+  assert.equal(STEPS.health.volumes, book.manifest.hooks.volumes);
 });

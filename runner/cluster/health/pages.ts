@@ -27,7 +27,7 @@ export const PAGES = {
   routes: link('The pod network', 'one-machine/node-pod-network'),
   kubelet: link('The kubelet', 'one-machine/node-kubelet'),
   images: link('Move the registry to Ceph', 'one-machine/storage-database', 'move-the-registry-to-ceph'),
-  volumes: link('How full are they?', 'one-machine/storage-volumes', 'how-full-are-they'),
+  volumes: link('Monitor volume usage', 'one-machine/storage-volumes', 'monitor-volume-usage'),
   address: link('A virtual IP for the API', 'many-machines/scale-out-address'),
   backups: link('Nightly backups', 'living-with-it/backups-nightly'),
   alerts: link('Alerts', 'living-with-it/alerts'),

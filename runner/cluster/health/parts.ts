@@ -1,4 +1,5 @@
 /** The subjects of a cluster in the order in which the book builds them, each with its chapter. */
+import { STEPS } from '../known-steps.ts';
 import type { BookLink, MachineHealth, Part, PartId } from './model.ts';
 import type { Seen } from './seen.ts';
 import {
@@ -11,7 +12,6 @@ import {
   machines,
   type Summarize,
 } from './summaries.ts';
-import { INSTALL_STEP } from './workstation.ts';
 
 interface Subject {
   id: PartId;
@@ -30,13 +30,13 @@ const subject = (id: PartId, title: string, chapter: string, page: string, step:
 });
 
 export const SUBJECTS: Subject[] = [
-  subject('certificates', 'Certificates', 'Certificate authorities', 'roots-of-trust', 'trust-backup'),
-  subject('backups', 'Backups', 'Back up the keys', 'trust-backup', 'trust-backup'),
-  subject('machines', 'Machines', 'The operating system', 'operating-system', INSTALL_STEP),
-  subject('etcd', 'etcd', 'Bootstrap etcd', 'etcd', 'etcd-start'),
-  subject('address', 'Virtual IP', 'Base services', 'base-services', 'base-api-address'),
-  subject('ceph', 'Ceph', 'Ceph', 'ceph', 'ceph-monitor'),
-  subject('kubernetes', 'Nodes and pods', 'Control plane', 'control-plane', 'control-kubeconfig'),
+  subject('certificates', 'Certificates', 'Certificate authorities', 'roots-of-trust', STEPS.health.keys),
+  subject('backups', 'Backups', 'Back up the keys', 'trust-backup', STEPS.health.keys),
+  subject('machines', 'Machines', 'The operating system', 'operating-system', STEPS.health.machines),
+  subject('etcd', 'etcd', 'Bootstrap etcd', 'etcd', STEPS.health.etcd),
+  subject('address', 'Virtual IP', 'Base services', 'base-services', STEPS.health.address),
+  subject('ceph', 'Ceph', 'Ceph', 'ceph', STEPS.health.ceph),
+  subject('kubernetes', 'Nodes and pods', 'Control plane', 'control-plane', STEPS.health.kubernetes),
 ];
 
 export const partsOf = (seen: Seen, all: MachineHealth[]): Part[] =>

@@ -1,5 +1,6 @@
 /** Each part of the cluster in a few sentences. The first sentence is the one that matters most. */
 
+import { STEPS } from '../known-steps.ts';
 import { isClean } from './ceph.ts';
 import type { MachineHealth, Part } from './model.ts';
 import { isCurrent, type Reading } from './reading.ts';
@@ -10,9 +11,6 @@ import { newestSnapshot } from './workstation.ts';
 
 /** An answer about the whole cluster is renewed well within this time, unless something is wrong. */
 const FRESH_MS = 20_000;
-
-/** From this step on, pods can have volumes. */
-export const VOLUMES_STEP = 'storage-provisioner';
 
 interface Summary extends Pick<Part, 'state' | 'lines' | 'asOf'> {
   /** It has shown a sign of life, whatever the journal says. */
@@ -153,7 +151,7 @@ export const backups: Summarize = ({ now, workstation: { keysBackup, snapshotAt,
   );
   // A machine without the keys passes the test, and names no age.
   const last = nightly.find(({ ok }) => !ok) ?? nightly.find(({ text }) => /hours old$/.test(text));
-  const areVolumesSafe = last?.ok ?? !built.has(VOLUMES_STEP);
+  const areVolumesSafe = last?.ok ?? !built.has(STEPS.health.volumes);
   return summary(
     keysBackup !== undefined,
     areVolumesSafe && keysBackup?.complete === true && rows.every(({ ok }) => ok),

@@ -1,10 +1,10 @@
 /** What the details show and no fault explains. A warning doesn't change the verdict. */
+import { STEPS } from '../known-steps.ts';
 import { cureOfTest, RENEW } from './cures.ts';
 import type { Finding, MachineHealth, Part } from './model.ts';
 import { PAGES } from './pages.ts';
 import { withoutKeepalived } from './reserve.ts';
 import type { Seen } from './seen.ts';
-import { VOLUMES_STEP } from './summaries.ts';
 import { count, listed, plain } from './words.ts';
 
 export function warningsOf(seen: Seen, machines: MachineHealth[], parts: Part[], faults: Finding[]) {
@@ -38,7 +38,8 @@ function warningOfScaleOut(seen: Seen, machines: MachineHealth[]): Finding[] {
     ({ roles, node, joining }) => roles.includes('control') && node && !joining,
   );
   const lacks = withoutKeepalived(seen, control);
-  if (control.length < 3 || lacks.length === 0 || !seen.workstation.built.has(VOLUMES_STEP)) return [];
+  if (control.length < 3 || lacks.length === 0 || !seen.workstation.built.has(STEPS.health.volumes))
+    return [];
   const text = `The virtual IP can’t move to ${listed(lacks)}`;
   return [{ text, next: 'Run `kfs run --from scale-nodes --to scale-blocklist`.', cure: PAGES.address }];
 }

@@ -1,4 +1,5 @@
 /** What the state directory knows about the cluster: progress, keys, backups, and machines on their way in. */
+
 import { existsSync, globSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cell } from '../../events.ts';
@@ -8,10 +9,8 @@ import type { Plan } from '../../plan/plan.ts';
 import type { StatePaths } from '../../state.ts';
 import type { Setback } from '../join/setbacks.ts';
 import { stuckMachines, waitingMachines } from '../join/waiting.ts';
+import { STEPS } from '../known-steps.ts';
 import { kubeconfigFile } from './api.ts';
-
-/** The step that puts the operating system on a machine. */
-export const INSTALL_STEP = 'os-install';
 
 export interface Workstation {
   /** Steps that were proven once, on any machine. A newer edition makes them stale, but what they built is still there. */
@@ -39,7 +38,9 @@ export async function readWorkstation(paths: StatePaths, plan: Plan, cells: Cell
   const { unprepared, installed } = await waitingMachines(paths, plan);
   return {
     built: new Set(proven.map(({ step }) => step)),
-    installed: new Set(proven.filter(({ step }) => step === INSTALL_STEP).map(({ subject }) => subject)),
+    installed: new Set(
+      proven.filter(({ step }) => step === STEPS.health.machines).map(({ subject }) => subject),
+    ),
     pinned: pinnedNames(paths.knownHosts),
     hasKubeconfig: existsSync(kubeconfigFile(paths)),
     // A member that only has steps to catch up on isn't among them, so its silence is a fault.

@@ -1,4 +1,5 @@
 /** The real book and the engine's order, without machines. */
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileBook } from '../../book/compile.ts';
@@ -6,9 +7,10 @@ import type { Plan, Role } from '../../plan/plan.ts';
 import { testPlan } from '../../run/testing/book.ts';
 import { Simulation } from '../../run/testing/simulation.ts';
 import { CHECKOUT } from '../../state.ts';
+import { fillSteps } from '../known-steps.ts';
 import { unsaved } from '../procedure/run.ts';
 import { operatorOf } from '../procedure/testing/operator.ts';
-import { fillSteps, hasUsedOldKeys, rebuild as stageOf } from './rebuild.ts';
+import { hasUsedOldKeys, rebuild as stageOf } from './rebuild.ts';
 
 const rebuild = (...given: Parameters<typeof stageOf>) => stageOf(...given).run();
 
@@ -72,7 +74,9 @@ test('a rehearsal starts no timer for backups or alerts', async () => {
 test('after a failure at any step of the restore, the next call goes on there, and repeats nothing', async () => {
   const progress = unsaved();
   const operator = operatorOf(new Simulation(manifest, planOf(ALL)));
-  for (const id of fillSteps().filter(one => one.startsWith('restore-'))) {
+  for (const id of fillSteps(manifest.procedures!['restore-etcd']!).filter(one =>
+    one.startsWith('restore-'),
+  )) {
     operator.failing = id;
     assert.equal((await rebuild(operator, progress))?.cell?.step, id);
   }
@@ -118,9 +122,9 @@ test('with new keys, the root is put away, and no backup is taken before the tar
     ...['theft-passphrase', 'backup-repository', 'backup-timer'],
   ];
   assert.deepEqual([...new Set(stepsIn(operator.asked).filter(id => order.includes(id)))], order);
-  const usual = fillSteps();
+  const usual = fillSteps(manifest.procedures!['restore-etcd']!);
   assert.deepEqual(
-    fillSteps(true).filter(id => usual.includes(id)),
+    fillSteps(manifest.procedures!['restore-etcd']!, true).filter(id => usual.includes(id)),
     usual,
   );
 });

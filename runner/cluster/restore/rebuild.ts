@@ -1,12 +1,14 @@
 /** Builds a new cluster with the book's steps, and gives it the volumes and the etcd of a backup. */
+
 import { leavesOut } from '../../book/left-out.ts';
 import type { Manifest, Step } from '../../book/manifest.ts';
 import { findStep, stepById } from '../../book/order.ts';
 import { isComplete } from '../../events.ts';
 import type { CellRef } from '../../run/cells/subjects.ts';
 import { inRounds } from '../../run/series/rounds.ts';
+import { fillSteps, STEPS } from '../known-steps.ts';
 import { preconditions } from '../procedure/preconditions.ts';
-import { cellsLeft, type DoneKeys, type Operator, runSteps } from '../procedure/run.ts';
+import { cellsLeft, type DoneKeys, type Operator, runSteps, stepsOf } from '../procedure/run.ts';
 import { action, inOrder, procedureStage, type Stage, titled } from '../procedure/stages.ts';
 
 /** The name under which a restore notes its progress. */
@@ -17,15 +19,6 @@ const INSTALLED = 'installed';
 
 const AFTER_THE_DATA = 'living-with-it';
 const SAFEGUARDS = ['living-with-it/backups', 'living-with-it/alerts'];
-
-/** The steps that bring the data back. */
-export const fillSteps = (newKeys = false): string[] => [
-  ...['restore-pods-stop', 'restore-volumes', 'restore-api-stop'],
-  ...['restore-etcd-stop', 'restore-etcd-choose', 'restore-etcd-members', 'restore-etcd-start'],
-  ...(newKeys ? ['theft-read-secrets', 'restore-api-start', 'theft-objects'] : ['restore-api-start']),
-  ...['restore-nodes', 'node-planned', 'node-routes-access', 'restore-kubelets', 'restore-ready'],
-  ...(newKeys ? ['node-metrics', 'theft-write-secrets', 'control-keys', 'theft-old-key'] : []),
-];
 
 export interface RebuildOptions {
   /** A rehearsal takes no backups, and sends no alerts. */
@@ -53,21 +46,24 @@ export function rebuild(operator: Operator, progress: DoneKeys, options: Rebuild
   const emptyCluster = () => [
     stage(
       'Make sure that the old cluster is gone',
-      preconditions(operator, ['restore-blank'], progress, { hasChanged: hasConfig(operator) }),
-      procedure([changeTarget ? 'theft-forget' : 'renew-issue']),
+      preconditions(operator, [STEPS.restore.clusterIsGone], progress, { hasChanged: hasConfig(operator) }),
+      procedure([changeTarget ? STEPS.restore.forgetOldKeys : STEPS.restore.useOldKeys]),
     ),
     stage('Build an empty cluster', install(before)),
     action(() => progress.add(INSTALLED)),
   ];
   return inOrder(
     ...(progress.has(INSTALLED) ? [] : emptyCluster()),
-    stage('Restore the volumes and etcd', procedure(fillSteps(changeTarget !== undefined))),
+    stage(
+      'Restore the volumes and etcd',
+      procedure(fillSteps(stepsOf(operator, 'restore-etcd'), changeTarget !== undefined)),
+    ),
     ...(changeTarget
       ? [
           stage(
             'Create a new repository',
             action(changeTarget),
-            procedure(['theft-passphrase', 'backup-secrets', 'backup-access']),
+            procedure(STEPS.restore.newRepository),
             install(access),
           ),
         ]
@@ -81,7 +77,7 @@ export function rebuild(operator: Operator, progress: DoneKeys, options: Rebuild
 }
 
 export const hasUsedOldKeys = (operator: Operator, progress: DoneKeys): boolean =>
-  cellsLeft(operator, ['renew-issue'], progress).length === 0;
+  cellsLeft(operator, [STEPS.restore.useOldKeys], progress).length === 0;
 
 /** Once a machine has its config, the reader may have installed it, so a machine that responds may be a new one. */
 const hasConfig = ({ runner }: Operator): boolean =>
@@ -95,7 +91,7 @@ const hasConfig = ({ runner }: Operator): boolean =>
  */
 function phasesOf(operator: Operator, { rehearsal, changeTarget }: RebuildOptions) {
   const manifest = operator.runner.manifest();
-  const own = fillSteps()
+  const own = fillSteps(stepsOf(operator, 'restore-etcd'))
     .map(id => stepById(manifest, id))
     .filter(({ asked }) => asked);
   const needed = neededBy(manifest, own);

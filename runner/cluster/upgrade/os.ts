@@ -1,6 +1,8 @@
 /** The order in which the machines try a new operating system. */
+
 import { stepById } from '../../book/order.ts';
 import type { CellRef } from '../../run/cells/subjects.ts';
+import { STEPS } from '../known-steps.ts';
 import { preconditions } from '../procedure/preconditions.ts';
 import { type DoneKeys, type Operator, stepsOf, unsaved } from '../procedure/run.ts';
 import {
@@ -35,22 +37,22 @@ export function imageToLeave(roots: Root[], mirror: Image, last: string | undefi
   return running(mirror.digest) ? mirror : (running(last) ?? mirror);
 }
 
-const PROGRAMS = ['upgrade-os-boot', 'upgrade-os-copy', 'upgrade-os-program', 'upgrade-os-command'];
-
 export function upgradeOs(operator: Operator, progress: DoneKeys, upgrade: OsUpgrade): Stage {
   const procedure = (steps: string[], machine: string) =>
     procedureStage(operator, steps, unsaved(), [machine]);
   const turn = (root: Root): Stage => {
     const { machine } = root;
-    const uncordon = () => procedure(['upgrade-uncordon'], machine);
+    const uncordon = () => procedure([STEPS.upgrade.uncordon], machine);
     if (!isDue(root, upgrade)) return titled(operator, `Uncordon ${machine}`, uncordon());
     const trial = inOrder(
       needsOfPrograms(operator, machine),
-      procedure(PROGRAMS, machine),
-      ...(upgrade.back ? [] : [preconditions(operator, ['upgrade-well'], unsaved(), { hasChanged: false })]),
+      procedure(STEPS.os.scripts, machine),
+      ...(upgrade.back
+        ? []
+        : [preconditions(operator, [STEPS.upgrade.healthy], unsaved(), { hasChanged: false })]),
       orElse(
         procedure(
-          [upgrade.back ? 'upgrade-os-back' : 'upgrade-os-write', 'upgrade-drain', 'upgrade-os-try'],
+          [upgrade.back ? STEPS.os.rollBack : STEPS.os.write, STEPS.upgrade.drain, STEPS.os.boot],
           machine,
         ),
         uncordon(),
@@ -75,7 +77,7 @@ export function upgradeOs(operator: Operator, progress: DoneKeys, upgrade: OsUpg
 
 /** The reader may not have come as far as these steps. */
 function needsOfPrograms(operator: Operator, subject: string): Stage {
-  const needs = PROGRAMS.flatMap(id => stepById(operator.runner.manifest(), id).needs);
+  const needs = STEPS.os.scripts.flatMap(id => stepById(operator.runner.manifest(), id).needs);
   return cellStage(
     operator,
     needs.map(step => ({ step, subject })),

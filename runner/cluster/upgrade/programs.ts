@@ -1,8 +1,10 @@
 /** The order in which the programs get their new versions. */
+
 import type { Step } from '../../book/manifest.ts';
 import { stepById } from '../../book/order.ts';
 import type { Cell } from '../../events.ts';
 import { keyOf } from '../../run/cells/subjects.ts';
+import { STEPS } from '../known-steps.ts';
 import { preconditions } from '../procedure/preconditions.ts';
 import { type DoneKeys, type Operator, stepsOf, unsaved } from '../procedure/run.ts';
 import {
@@ -64,10 +66,10 @@ export function upgradePrograms(
   return inOrder(
     stage('Prepare the workstation', cellStage(operator, preparations)),
     upgrade.back
-      ? stage('Find the previous binaries', tests('upgrade-software'))
+      ? stage('Find the previous binaries', tests(STEPS.upgrade.software))
       : stage(
           'Test the cluster, and save etcd',
-          tests('upgrade-software', 'upgrade-well', 'upgrade-apis', 'upgrade-snapshot'),
+          tests(STEPS.upgrade.software, STEPS.upgrade.healthy, STEPS.upgrade.apis, STEPS.upgrade.snapshot),
         ),
     action(beforeChange),
     stage('Roll back the nodes and the controllers', ...first),
@@ -76,7 +78,7 @@ export function upgradePrograms(
       withPrecautions(changing, progress, upgrade, rest),
     ),
     // An earlier attempt may have left a node drained whose kubelet has nothing to do now.
-    stage('Uncordon all nodes', procedureStage(operator, ['upgrade-uncordon'], unsaved())),
+    stage('Uncordon all nodes', procedureStage(operator, [STEPS.upgrade.uncordon], unsaved())),
     ...(upgrade.back
       ? []
       : [stage('Renew the certificates', procedureStage(changing, stepsOf(operator, 'renew'), progress))]),
@@ -86,7 +88,7 @@ export function upgradePrograms(
 /** No program may be newer than the API servers. Each of the two steps brings its chapter up to there. */
 function downFirst(operator: Operator, progress: DoneKeys, upgrade: Upgrade, work: Cell[]) {
   const manifest = operator.runner.manifest();
-  const listed = ['node-proxy', 'control-programs'].map(id => stepById(manifest, id));
+  const listed = STEPS.upgrade.rollBackFirst.map(id => stepById(manifest, id));
   const upTo = (last: Step) =>
     work.filter(cell => {
       const step = stepById(manifest, cell.step);
@@ -97,7 +99,7 @@ function downFirst(operator: Operator, progress: DoneKeys, upgrade: Upgrade, wor
   return {
     first: [
       ...early.map(cells => withPrecautions(operator, progress, upgrade, cells)),
-      procedureStage(operator, ['upgrade-managers-back'], progress),
+      procedureStage(operator, [STEPS.upgrade.rollBackManagers], progress),
     ],
     rest: work.filter(cell => !early.flat().includes(cell)),
   };
@@ -108,22 +110,22 @@ function withPrecautions(operator: Operator, progress: DoneKeys, upgrade: Upgrad
   const procedure = (id: string, { subject }: Cell) => procedureStage(operator, [id], unsaved(), [subject]);
   const onEmptyNode = (cell: Cell): Stage => {
     const isDone = cell.status === 'done' && (upgrade.back || progress.has(keyOf(cell)));
-    const drain = orElse(procedure('upgrade-drain', cell), procedure('upgrade-uncordon', cell));
+    const drain = orElse(procedure(STEPS.upgrade.drain, cell), procedure(STEPS.upgrade.uncordon, cell));
     const noted = action(() => progress.add(keyOf(cell)));
     return inOrder(
       ...(isDone ? [] : [drain]),
       cellStage(operator, [cell]),
       noted,
-      procedure('upgrade-uncordon', cell),
+      procedure(STEPS.upgrade.uncordon, cell),
     );
   };
   const withoutAddress = (cell: Cell): Stage =>
     inOrder(
-      ...(cell.status === 'done' ? [] : [procedure('upgrade-address', cell)]),
+      ...(cell.status === 'done' ? [] : [procedure(STEPS.upgrade.moveVirtualIp, cell)]),
       cellStage(operator, [cell]),
     );
   const precautionFor = ({ id, restarts = [] }: Step) => {
-    if (id === 'node-kubelet') return drains(upgrade) ? onEmptyNode : undefined;
+    if (id === STEPS.upgrade.kubelet) return drains(upgrade) ? onEmptyNode : undefined;
     // On the way back, the engine must choose the order, because it takes an unwell machine first.
     const pausesApi = restarts.some(service => ['etcd', 'kube-apiserver'].includes(service));
     return pausesApi && !upgrade.back ? withoutAddress : undefined;

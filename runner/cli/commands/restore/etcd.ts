@@ -1,6 +1,8 @@
 /** `kfs restore etcd`: rebuilds etcd from its newest copy, after it has lost its majority. */
+
 import type { Command } from 'commander';
 import { chooseBackup } from '../../../cluster/backup/catalog.ts';
+import { STEPS } from '../../../cluster/known-steps.ts';
 import { unreachedWorkers } from '../../../cluster/restore/etcd.ts';
 import { chooseForSteps } from '../../../cluster/restore/workstation.ts';
 import { loadPlan } from '../../../plan/load.ts';
@@ -32,8 +34,7 @@ export function registerEtcd(restore: Command): void {
         what: 'the restore',
         done: 'etcd and Kubernetes work again. To see the rest: kfs health',
         about: backup?.id,
-        commit: 'restore-etcd-members',
-        advice: { 'restore-etcd-needed': AFTER_REFUSAL },
+        advice: { [STEPS.restore.etcdIsDown]: AFTER_REFUSAL },
         skip: async () => (down = await unreachedWorkers(loadPlan(context.paths.plan), context.paths)),
         prepare: () => chooseForSteps(context.paths, backup?.id),
       });

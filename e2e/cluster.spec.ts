@@ -40,7 +40,7 @@ test('each part appears when the machines get it, and links to its chapter', asy
   programs.n1!.hasAddress(API);
   await expect(part(page, 'etcd')).toContainText('3 of 3 members up, and a write needs 2.');
   await expect(box(page, 'n1')).toContainText(new RegExp(`API ${API}.*etcdleader`));
-  await expect(part(page, 'ceph')).toContainText('Comes with');
+  await expect(part(page, 'ceph')).toContainText('You build it in');
 
   for (const name of NAMES) programs[name]!.runsCeph();
   const paths = statePaths(runner.state);

@@ -22,7 +22,7 @@ export const agedSuite: Suite = {
   scope: 'full',
   minutes: 25,
   about:
-    'certificates are renewed in time and reach every program, and a lab that was saved a month ago works',
+    'certificates are renewed in time and reach every service, and a lab that was saved a month ago works',
   run: inBookLab('aged', tryAll),
 };
 

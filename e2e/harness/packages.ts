@@ -16,7 +16,7 @@ export const SHELLCHECK = named('shellcheck', 'shellcheck', "kfs lint looks at e
 export const PYFLAKES = named(
   'pyflakes3',
   'pyflakes3',
-  'kfs lint checks the Python programs inside steps with it',
+  'kfs lint checks the Python scripts inside steps with it',
 );
 export const GO = named('golang-go', 'go', "asks Go's verifier about our certificates");
 export const MMDEBSTRAP = named('mmdebstrap', 'mmdebstrap', 'makes bare systems');

@@ -107,7 +107,7 @@ export const SUITES: Suite[] = [
     {
       name: 'living',
       scope: 'lab',
-      about: "the book's programs for backups and alerts, with restic and ntfy but without machines",
+      about: "the book's backup and alert scripts, with restic and ntfy but without machines",
       needs: [...NAMESPACES, ...WORKSTATION, ...SSH],
     },
     FILES.living,

@@ -28,7 +28,7 @@ export const rollingSuite: Suite = {
   scope: 'full',
   minutes: 130,
   about:
-    'three machines upgrade and go back; with --full they replace a disk, shut down, and renew expired certificates',
+    'three machines upgrade and roll back; with --full they replace a disk, shut down, and renew expired certificates',
   run: inBookLab('rolling', (lab, context) =>
     tryInOrder({ ...TRIALS, ...(context.full && MAINTENANCE) }, lab, context),
   ),

@@ -101,7 +101,7 @@ export const VOLUME_SUITES: Suite[] = [
     scope: 'full',
     minutes: 155,
     about:
-      'a cluster grows, and PostgreSQL and SQLite keep every commit through five faults and the removal of their machine',
+      'a cluster grows, and PostgreSQL and SQLite keep every commit through five failures and the removal of their machine',
     run: onCluster('databases', (state, { signal, output }) => [
       () => addMachines(state, ['2'], [], signal),
       () =>

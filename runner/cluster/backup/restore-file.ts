@@ -95,7 +95,7 @@ export async function restoreFile(programs: BackupPrograms, plan: FileRestore): 
   writeFileSync(draft, '', { mode: 0o600 });
   const source = isDirectory ? [`${backup.id}:${path}`, '/'] : [backup.id, path];
   const failure = new KfsError('step-failed', `${to} wasn't written`, {
-    next: 'see that this disk has room and the target answers, then run the same command again',
+    next: 'see that this disk has room and the target is reachable, then run the same command again',
   });
   await programs.run(restic('--no-lock', 'dump', ...source), failure, draft);
   flush(draft);

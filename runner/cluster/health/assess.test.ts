@@ -177,7 +177,7 @@ test('a machine can be lost only if all that takes over is known to be there', (
     [seen => silence(seen, 'n2'), /missing already/],
     [seen => fail(seen, 'n2', 'address'), /not all tests/],
     [seen => Object.assign(seen.machines.get('n2')!.pulse, { value: parsePulse('') }), /etcd needs every/],
-    [seen => seen.ceph.value!.copies.unshift(1), /only 1 copy/],
+    [seen => seen.ceph.value!.copies.unshift(1), /only 1 replica/],
     [seen => Object.assign(seen.ceph.value!.metadataServers!, { standby: 0 }), /no standby metadata server/],
     [seen => Object.assign(seen.ceph.value!, { metadataServers: null }), /CephFS is unknown/],
     [seen => seen.kubernetes.value!.irreplaceable!.push('n2'), /the pods of n2 request more/],

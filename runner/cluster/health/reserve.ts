@@ -7,7 +7,7 @@ import { hasCurrentStatus, type Seen } from './seen.ts';
 import { OF_CLUSTER } from './status.ts';
 import { count, listed } from './words.ts';
 
-/** The control machines that have joined, answer, and couldn't take the API's address. */
+/** The control machines that have joined and respond, but couldn't take the virtual IP. */
 export const withoutKeepalived = (seen: Seen, all: MachineHealth[]): string[] =>
   all
     .filter(({ roles, state, joining }) => roles.includes('control') && state === 'answers' && !joining)
@@ -17,7 +17,7 @@ export const withoutKeepalived = (seen: Seen, all: MachineHealth[]): string[] =>
 /** Empty if the cluster would go on without any one machine. */
 export function missingReserves(seen: Seen, all: MachineHealth[]): string[] {
   const members = all.filter(({ state, joining }) => state !== 'planned' && !joining);
-  if (members.length < 3) return ['that takes three machines'];
+  if (members.length < 3) return ['high availability takes three machines'];
   if (members.some(({ state }) => state !== 'answers')) return ['one is missing already'];
   const voters = members.filter(({ etcd }) => etcd === 'leader' || etcd === 'follower');
   const fixed = withoutKeepalived(seen, members);
@@ -33,7 +33,7 @@ export function missingReserves(seen: Seen, all: MachineHealth[]): string[] {
     !hasSpare(voters.length, members.filter(({ roles }) => roles.includes('etcd')).length) &&
       'etcd needs every member',
     members.filter(({ roles }) => roles.includes('control')).length < 2 && 'there is no second API server',
-    fixed.length > 0 && `the API’s address can’t move, because keepalived doesn’t run on ${listed(fixed)}`,
+    fixed.length > 0 && `the virtual IP can’t move, because keepalived doesn’t run on ${listed(fixed)}`,
     !isDnsSpread(seen) && 'the cluster’s DNS isn’t ready on two machines',
     ofCeph(seen),
     ofCephFs(seen),
@@ -50,8 +50,8 @@ function ofCeph({ ceph, now }: Seen): string | false {
   if (!ceph.value || !isCurrent(ceph, now)) return 'Ceph’s state is unknown';
   const { quorum, monitors, copies, groups } = ceph.value;
   if (!hasSpare(quorum.length, monitors.length)) return 'Ceph needs every monitor';
-  if (Math.min(...copies) < 3) return `Ceph keeps only ${count(Math.min(...copies), 'copy', 'copies')}`;
-  return !groups.every(isClean) && 'Ceph’s copies aren’t complete';
+  if (Math.min(...copies) < 3) return `Ceph keeps only ${count(Math.min(...copies), 'replica')}`;
+  return !groups.every(isClean) && 'Ceph’s replicas aren’t complete';
 }
 
 /** Each machine runs one metadata server, so a standby is never on the active one's machine. */

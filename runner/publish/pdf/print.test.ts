@@ -41,6 +41,8 @@ title: The first chapter
 
 Go to [the place](/part/second/#the-place) or to [the web](https://example.org/there).
 
+<Fold title="Rarely needed" when="you replace a machine">
+
 \`\`\`sh step="long" on="workstation"
 ${LONG}
 \`\`\`
@@ -48,9 +50,11 @@ ${LONG}
 \`\`\`sh check="long"
 test -e folded-away
 \`\`\`
+
+</Fold>
 `,
   'docs/index.mdx':
-    "---\ntitle: A book\ntemplate: splash\n---\n\nimport Cover from '../../components/prose/Cover.astro';\n\n<Cover />\n",
+    "---\ntitle: A book\ntemplate: splash\n---\n\nimport Cover from '../../components/prose/Cover.astro';\nimport GetProject from '../../components/prose/GetProject.astro';\n\n<Cover />\n\n<GetProject />\n",
   'docs/part/011-later.mdx':
     "---\ntitle: Its later page\n---\n\nimport GetProject from '../../../components/prose/GetProject.astro';\n\n<GetProject />\n",
   'docs/part/03-größe.mdx': '---\ntitle: Größe\n---\n\nBig.\n',
@@ -142,7 +146,7 @@ test('the site offers the PDF that was printed here, and the repository that the
   );
 });
 
-test('a long line of code is there to its end, within the sheet; a folded check is open', {
+test('a long line of code is there to its end, within the sheet; a folded step and its check are open', {
   skip,
 }, async () => {
   const words = (await run('pdftotext', '-bbox', pdf, '-')).matchAll(/xMax="([\d.]+)".*>(.*)<\/word>/g);

@@ -30,6 +30,8 @@ test('every port that a chapter of this book opens is in the list, with the step
   const rows = openedPorts(manifest);
   const etcd = rows.find(({ name }) => name === 'etcd');
   assert.deepEqual([etcd?.ports, etcd?.step.step], ['2379, 2380', 'etcd-firewall']);
+  const closing = rows.filter(({ name }) => name === 'log' || name === 'lost');
+  assert.deepEqual(closing, [], 'a rule that logs or rejects opens no port');
   const written = manifest.steps
     .flatMap(({ files }) => files)
     .filter(({ path }) => path.startsWith('/etc/nftables.d/'));

@@ -26,6 +26,7 @@ export function openedPorts({ steps, chapters }: Pick<Manifest, 'steps' | 'chapt
     step.files
       .filter(({ path }) => path.startsWith('/etc/nftables.d/'))
       .flatMap(({ body }) => [...body.matchAll(RULE)].map(([, rule = '']) => rule))
+      .filter(rule => /\baccept\b/.test(rule))
       .map(rule => ({ ...readRule(rule), step: placeOf(step, chapters) })),
   );
 }

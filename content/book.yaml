@@ -112,7 +112,7 @@ parts:
             ends: The plan is valid.
           - slug: software
             title: Building the software
-            ends: The programs for the cluster have the expected digests.
+            ends: The cluster's binaries have the expected digests.
       - slug: roots-of-trust
         title: Certificate authorities
         ends: You have created and backed up all keys and certificates of your cluster.

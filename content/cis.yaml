@@ -273,13 +273,13 @@ sections:
         show: |
           running kube-apiserver | has --authorization-mode=Node,RBAC
       - id: 1.2.7
-        asks: Each kubelet gets the rights that it needs for its own machine (`Node`).
+        asks: Each kubelet gets the permissions that it needs for its own machine (`Node`).
         on: control
         steps: [control-apiserver-unit]
         show: |
           running kube-apiserver | has --authorization-mode=Node,RBAC
       - id: 1.2.8
-        asks: All other users get their rights from roles (`RBAC`).
+        asks: All other users get their permissions from roles (`RBAC`).
         on: control
         steps: [control-apiserver-unit]
         show: |
@@ -331,7 +331,7 @@ sections:
         show: |
           running kube-apiserver | has '--enable-admission-plugins=.*NodeRestriction.*'
       - id: 1.2.15
-        asks: The API server's page for developers is off.
+        asks: The API server's profiling endpoint is off.
         on: control
         steps: [control-apiserver-unit]
         show: |
@@ -445,7 +445,7 @@ sections:
         show: |
           running kube-controller-manager | has --terminated-pod-gc-threshold=100
       - id: 1.3.2
-        asks: The controller manager's page for developers is off.
+        asks: The controller manager's profiling endpoint is off.
         on: control
         steps: [control-manager-unit]
         show: |
@@ -475,7 +475,7 @@ sections:
         show: |
           running kube-controller-manager | lacks --feature-gates
       - id: 1.3.7
-        asks: Only the same machine can reach the controller manager's status page.
+        asks: Only the same machine can reach the controller manager's health and metrics endpoints.
         on: control
         steps: [control-manager-unit]
         show: |
@@ -486,7 +486,7 @@ sections:
     title: Scheduler
     controls:
       - id: 1.4.1
-        asks: The scheduler's page for developers is off.
+        asks: The scheduler's profiling endpoint is off.
         on: control
         steps: [control-scheduler-unit]
         instead: The scheduler reads this setting from its file. Together with `--config`, the option has no effect.
@@ -494,7 +494,7 @@ sections:
           running kube-scheduler | has --config=/etc/kubernetes/scheduler.yaml
           has 'enableProfiling: false' < /etc/kubernetes/scheduler.yaml
       - id: 1.4.2
-        asks: Only the same machine can reach the scheduler's status page.
+        asks: Only the same machine can reach the scheduler's health and metrics endpoints.
         on: control
         steps: [control-scheduler-unit]
         show: |
@@ -562,8 +562,8 @@ sections:
           The benchmark's reason is that you can't revoke a certificate before it expires. The alternative, an
           OpenID service, is another program that must work before anyone can repair the cluster, and this
           book doesn't depend on other people's services. There is one administrator. The administrator's
-          rights come from the group in the certificate, which isn't `system:masters`. So if you delete a
-          single binding, the certificate loses all its rights immediately.
+          permissions come from the group in the certificate, which isn't `system:masters`. So if you delete a
+          single binding, the certificate loses all its permissions immediately.
         show: |
           openssl x509 -noout -subject -enddate -in "$KFS_PKI/people/admin.crt"
           kubectl auth whoami --output=json |
@@ -718,7 +718,7 @@ sections:
         show: |
           kubelets '.authentication.x509.clientCAFile' | every '^"/etc/kubernetes/node/ca.crt"$'
       - id: 4.2.4
-        asks: The port that answers everyone without authentication is off.
+        asks: The read-only port, which requires no authentication, is off.
         on: workstation
         steps: [node-kubelet-config]
         show: |
@@ -811,7 +811,7 @@ sections:
           ss --listening --numeric --tcp --no-header 'sport = :10249' | every ' 127\.0\.0\.1:10249 '
 
   - id: "5.1"
-    title: Rights and service accounts
+    title: RBAC and service accounts
     controls:
       - id: 5.1.1
         asks: No one has the role `cluster-admin` without needing it.
@@ -884,7 +884,7 @@ sections:
             jq --raw-output '.items[] | select(any(.subjects[]?; .name == "system:masters")) | .metadata.name' |
             every '^cluster-admin$'
       - id: 5.1.8
-        asks: As few users as possible can act as others or grant rights (`bind`, `impersonate`, `escalate`).
+        asks: As few users as possible can act as others or grant permissions (`bind`, `impersonate`, `escalate`).
         on: workstation
         steps: [control-first-rules]
         show: |
@@ -963,12 +963,12 @@ sections:
         show: |
           refused default '{"hostNetwork":true}' hostNetwork=true
       - id: 5.2.6
-        asks: Containers can't gain more rights than they started with.
+        asks: Containers can't gain more privileges than they started with.
         on: workstation
         steps: [control-stored]
         instead: &restricted >-
-          In the namespaces for people's pods, the level *restricted* enforces this. Elsewhere, *baseline* is
-          the rule. If a pod there isn't *restricted*, the client gets a warning, and the audit log gets an
+          In the namespaces for your own pods, the level `restricted` enforces this. Elsewhere, `baseline` is
+          the rule. If a pod there isn't `restricted`, the client gets a warning, and the audit log gets an
           entry.
         show: |
           refused book '{}' allowPrivilegeEscalation
@@ -988,7 +988,7 @@ sections:
           refused book '{"containers":[{"name":"cis","image":"cis",
             "securityContext":{"capabilities":{"drop":["ALL"],"add":["NET_RAW"]}}}]}' NET_RAW
       - id: 5.2.9
-        asks: Containers have none of root's special rights (capabilities).
+        asks: Containers have none of root's capabilities.
         on: workstation
         steps: [control-stored]
         instead: *restricted
@@ -1095,7 +1095,7 @@ sections:
               .securityContext.seccompProfile.type // $pod.spec.securityContext.seccompProfile.type)"' |
             every ' RuntimeDefault$'
       - id: 5.6.3
-        asks: Pods and containers give up the rights that they don't need.
+        asks: Pods and containers drop the privileges that they don't need.
         on: workstation
         steps: [node-dns, node-policies, node-metrics, node-web, storage-provisioner]
         show: |

@@ -33,7 +33,7 @@ export const apiRequest = sequence({
       label: 'object',
       text: 'Only then does the API server store it. Secrets are encrypted first.',
     },
-    { from: 'API server', to: 'client', label: 'answer', text: 'You get the object as it was stored.' },
+    { from: 'API server', to: 'client', label: 'response', text: 'You get the object as it was stored.' },
     {
       from: 'API server',
       to: 'watchers',

@@ -260,7 +260,7 @@ export const MACHINE_VARIABLES: MachineVariable[] = [
   ),
   machine(
     'KFS_CEPH_USER',
-    'the user of Ceph that mounts the shared file system: `shared` with a control plane, otherwise `node`',
+    'the Ceph user that mounts the shared file system: `shared` with a control plane, otherwise `node`',
     ({ name, roles }, plan) =>
       roles.includes('control') || subjectsOf(plan, 'first').includes(name) ? 'shared' : 'node',
   ),

@@ -29,7 +29,7 @@ function registerServer(lab: Command, name: ServerName, program: string, states:
     .command(name)
     .description(`run ${program} for the cluster's ${name}, and add it to a plan that names no other server`)
     .addArgument(
-      new Argument('[state]', 'the server keeps its data in each of them').choices(states).default('on'),
+      new Argument('[state]', 'the state of the server, which keeps its data').choices(states).default('on'),
     )
     .action(async (state: ServerState, _options, command: Command) => {
       const context = globals(command);

@@ -4,13 +4,13 @@ import type { Network } from './network.ts';
 export const backupPlaces: Network = {
   title: 'Where the backups and their passphrases are kept',
   caption:
-    'One passphrase opens the repository, and the other opens the sealed keys inside it. The machines hold only the backup passphrase. The target holds neither, so it may belong to somebody else.',
+    'One passphrase opens the repository, and the other opens the encrypted keys inside it. The machines hold only the backup passphrase. The target holds neither, so it may belong to somebody else.',
   name: 'every night, encrypted',
   above: [
     {
       name: 'the target',
       text: 'In another house, if you can.',
-      holds: ['etcd’s objects', 'all volumes and images', 'the plan and the sealed keys', 'the software'],
+      holds: ['etcd’s objects', 'all volumes and images', 'the plan and the encrypted keys', 'the software'],
     },
   ],
   below: [

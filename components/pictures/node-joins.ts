@@ -3,7 +3,7 @@ import { sequence } from './sequence.ts';
 /** How a new node gets its two certificates. */
 export const nodeJoins = sequence({
   title: 'A new node gets its two certificates',
-  caption: 'Requests and certificates are objects in the API server. The other programs watch them.',
+  caption: 'Requests and certificates are objects in the API server. The other components watch them.',
   parts: ['kubelet', 'API server', 'controller manager', 'approver'],
   steps: [
     {
@@ -33,7 +33,7 @@ export const nodeJoins = sequence({
       from: 'kubelet',
       to: 'API server',
       label: 'request',
-      text: 'As a node, it requests a server certificate.',
+      text: 'As a node, it requests a serving certificate.',
     },
     {
       at: 'approver',

@@ -34,7 +34,7 @@ export const ALERT_KINDS = new Map<string, AlertKind>(
     names: urgent("The machine can't resolve the cluster's names.", 'cat /etc/hosts', PAGES.base),
     firewall: urgent("The firewall isn't loaded.", 'systemctl status nftables', PAGES.firewall),
     certificates: patient(
-      'A certificate expires soon. This is urgent only if it has already expired.',
+      'A certificate expires soon. If it has already expired, renew it now. Otherwise, this is an early warning.',
       'kfs renew',
       PAGES.renew,
     ),
@@ -53,7 +53,7 @@ export const ALERT_KINDS = new Map<string, AlertKind>(
       PAGES.control,
     ),
     node: urgent('The kubelet or kube-proxy is unhealthy.', log('kubelet', 'kube-proxy'), PAGES.kubelet),
-    routes: urgent("The node may not reach other nodes' pods.", log('pod-routes'), PAGES.routes),
+    routes: urgent("The node may lack routes to other nodes' pods.", log('pod-routes'), PAGES.routes),
     approver: patient("Nodes can't get new certificates.", log('node-approver'), PAGES.approver),
     images: urgent(
       "The registry can't reach its images on Ceph.",
@@ -61,7 +61,7 @@ export const ALERT_KINDS = new Map<string, AlertKind>(
       PAGES.images,
     ),
     volumes: urgent(
-      'A block volume is nearly full, read-only, or locked.',
+      'A block volume is nearly full or read-only, or Ceph has locked the node out of it.',
       'sudo df --type=ext4 --human-readable',
       PAGES.volumes,
     ),
@@ -79,7 +79,7 @@ export const ALERT_KINDS = new Map<string, AlertKind>(
       'sudo journalctl -e -p warning _TRANSPORT=kernel',
       PAGES.smart,
     ),
-    smart: urgent('SMART predicts that a disk will fail.', 'sudo smartctl --scan', PAGES.smart),
+    smart: urgent('SMART predicts that a disk will fail.', 'sudo smartctl --scan-open', PAGES.smart),
   }),
 );
 

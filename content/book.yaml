@@ -52,7 +52,7 @@ routes:
       [before, one-machine, living-with-it/backups, living-with-it/restoring, living-with-it/alerts,
        living-with-it/applications, living-with-it/restoring-etcd, living-with-it/restoring-everything,
        living-with-it/renewal, living-with-it/shutdown, living-with-it/upgrades, living-with-it/the-year]
-    lessons: [living-with-it/applications-news]
+    lessons: [one-machine/proof-debugging, living-with-it/applications-news]
   - name: everything
     title: Everything
     about: Every lesson and every drill, high availability on three machines, and installation over PXE.
@@ -254,6 +254,9 @@ parts:
         title: Test the cluster
         ends: The whole cluster passes its tests, even after a power failure.
         pages:
+          - slug: proof-debugging
+            title: Why doesn't my pod run?
+            ends: You can find out why a pod fails, and roll back a Deployment.
           - slug: proof-conformance
             title: Conformance tests
             ends: The cluster passes conformance tests.
@@ -263,9 +266,6 @@ parts:
           - slug: proof-first-week
             title: Running everyday workloads
             ends: Ordinary applications run, and you know how to allow what the cluster rejects.
-          - slug: proof-debugging
-            title: Why doesn't my pod run?
-            ends: You can find out why a pod fails, and roll back a Deployment.
           - slug: proof-examples
             title: Remove the examples
             ends: You know how to remove everything that only served the lessons.

@@ -88,7 +88,7 @@ test('a port that is taken, an address that is not ours and a missing mirror are
   const mirror = testFolder(t);
   await assert.rejects(serveMirror(mirror, '127.0.0.1', Number(new URL(url).port)), {
     code: 'refused',
-    next: 'end the program that uses this port, or choose another port with --port',
+    next: 'stop the program that uses this port, or choose another port with --port',
   });
   await assert.rejects(serveMirror(mirror, '192.0.2.1', 0), {
     code: 'refused',

@@ -23,9 +23,10 @@ test('a reader in the middle of the first edition sees the same progress in this
   const cells = readCells({ manifest, plan: loadPlan(paths.plan), paths });
   const done = cells.filter(({ status }) => status === 'done');
   const last = manifest.steps.findIndex(({ id }) => id === 'plan-env');
+  const addedSince = ['first-hello'];
   assert.deepEqual(
     done.map(({ step }) => step),
-    manifest.steps.slice(0, last + 1).map(({ id }) => id),
+    manifest.steps.slice(0, last + 1).flatMap(({ id }) => (addedSince.includes(id) ? [] : [id])),
   );
   const look = done.find(({ step }) => step === 'first-look')!;
   const { bytes } = readTranscript(paths, look.run!, 0, 1000);

@@ -219,7 +219,7 @@ refused restore claim files`);
     '/run/test/day exists already',
     'monday',
     'monday',
-    'home/files has no file or directory ../../../etcd.db in the backup ID',
+    'home/files has no file or directory etcd.db in the backup ID',
     "home/nas isn't in the backup, because its class is neither block nor shared",
     'the backup ID has no claim files',
   ]);
@@ -246,7 +246,7 @@ refused restore file home/files link`);
     'home/raw    block   8Mi   NO',
     'incomplete: it lacks home/raw',
     "the backup ID lacks home/raw, because its volume couldn't be read then",
-    'link is in the backup as a symbolic link',
+    'link is in the backup as a symbolic link to day',
   ]);
 });
 

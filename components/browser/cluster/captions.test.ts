@@ -44,7 +44,7 @@ test('names, counts, and times follow the recording', () => {
   } as unknown as Recording;
   const [, cut, notReady, ...rest] = captionsOf(recording);
   assert.match(cut!.text, /^b is off\. a holds the API’s virtual IP after 3\ss\. Kubernetes/);
-  assert.match(notReady!.text, /^After 55\ss, b is NotReady\. Of its 3 pods, 2 can .* The other 1 wait/);
+  assert.match(notReady!.text, /^After 55\ss, b is NotReady\. Of its 3 pods, 2 can .* The other 1 stay/);
   assert.deepEqual(rest, []);
   assert.deepEqual(captionsOf({ ...recording, frames: [] }), []);
 });

@@ -50,8 +50,8 @@ export function captionsOf(recording: Recording): Caption[] {
     const waiting = pods.filter(pod => left.some(({ name }) => name === pod.name)).length;
     const evicted = pods.length - waiting;
     return evicted === 0
-      ? `Each of its ${pods.length} pods waits until its toleration expires`
-      : `Of its ${pods.length} pods, ${evicted} can safely run elsewhere at once, and a short toleration gets them evicted and replaced. The other ${waiting} wait`;
+      ? `All its ${pods.length} pods stay`
+      : `Of its ${pods.length} pods, ${evicted} can safely run elsewhere at once, and a short toleration gets them evicted and replaced. The other ${waiting} stay`;
   };
 
   return [
@@ -69,13 +69,13 @@ export function captionsOf(recording: Recording): Caption[] {
     notReady && {
       second: secondOf(notReady),
       title: 'NotReady',
-      text: `After ${sinceCut(notReady)}, ${name} is NotReady. ${evictions(notReady)}, by default for five minutes: from outside, a dead machine looks like an unplugged one whose pods still run. DaemonSet pods never move.`,
+      text: `After ${sinceCut(notReady)}, ${name} is NotReady. ${evictions(notReady)}. A DaemonSet’s pods never move, and other pods wait five minutes by default: from outside, a dead machine looks like an unplugged one whose pods still run.`,
       see: EVICTION,
     },
     back && {
       second: secondOf(back),
       title: 'Power is back',
-      text: `${name} boots, and rejoins etcd and Ceph by itself. Its kubelet restarts the pods that waited. The replacements stay where they are, because Kubernetes doesn’t move a running pod.`,
+      text: `${name} boots, and rejoins etcd and Ceph by itself. Its kubelet restarts the pods that waited. Any replacements stay where they are, because Kubernetes doesn’t move a running pod.`,
     },
     healthy && {
       second: secondOf(healthy),

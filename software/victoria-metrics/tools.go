@@ -1,0 +1,10 @@
+//go:build tools
+
+// Package tools names the commands that this component builds, so that go.mod pins them and all they need.
+package tools
+
+import (
+	_ "github.com/VictoriaMetrics/VictoriaMetrics/app/victoria-metrics"
+	_ "github.com/VictoriaMetrics/VictoriaMetrics/app/vmagent"
+	_ "github.com/VictoriaMetrics/VictoriaMetrics/app/vmauth"
+)

@@ -93,3 +93,19 @@ traefik:
   files: { /traefik: traefik/traefik }
   entrypoint: [/traefik]
   user: "65532:65532"
+# The chapter "Metrics and logs".
+victoria-metrics:
+  component: victoria-metrics
+  files: { /victoria-metrics: victoria-metrics/victoria-metrics, /vmauth: victoria-metrics/vmauth }
+  entrypoint: [/victoria-metrics]
+  user: "65532:65532"
+victoria-logs:
+  component: victoria-logs
+  files: { /victoria-logs: victoria-logs/victoria-logs, /vlagent: victoria-logs/vlagent }
+  entrypoint: [/victoria-logs]
+  user: "65532:65532"
+kube-state-metrics:
+  component: kube-state-metrics
+  files: { /kube-state-metrics: kube-state-metrics/kube-state-metrics }
+  entrypoint: [/kube-state-metrics]
+  user: "65532:65532"

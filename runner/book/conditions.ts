@@ -19,6 +19,12 @@ export const MEANINGS: Record<Condition, Meaning> = {
     cluster: "a cluster that assigns the network's addresses",
     next: 'add `network.devices` to the plan',
   },
+  metrics: {
+    isMet: plan => plan.metrics !== undefined,
+    needs: 'metrics in the plan',
+    cluster: 'a cluster that keeps metrics and logs',
+    next: 'add `metrics` to the plan',
+  },
   applications: {
     isMet: plan => plan.applications !== undefined,
     needs: 'applications in the plan',

@@ -22,6 +22,7 @@ export function catalogue(plan: Plan): Entry[] {
     workstation(plan),
     metricsServer(),
     ...(plan.applications ? [sitesAnchor(plan), sites(plan)] : []),
+    ...(plan.metrics ? [collector()] : []),
     person('admin', 'kfs:cluster-admins'),
     person('break-glass', 'system:masters'),
     ...secrets(),
@@ -154,6 +155,14 @@ const metricsServer = () =>
     commonName: METRICS_SERVER,
     names: [METRICS_SERVER],
     usages: ['server'],
+  });
+
+/** With it, vmagent reads the metrics of the control plane and the kubelet. It's the same on all machines. */
+const collector = () =>
+  certificate('services', 'cluster/collector', {
+    issuer: 'kubernetes/ca',
+    commonName: 'kfs:collector',
+    usages: ['client'],
   });
 
 const secrets = (): Secret[] => [

@@ -9,6 +9,7 @@ import { ALERTS_HOUR } from './alerts.ts';
 import { siteNames, siteNamespaces } from './applications.ts';
 import { BACKUP_HOUR } from './backup.ts';
 import { buildBelow, buildOf } from './builds.ts';
+import { METRICS_DEFAULTS } from './metrics.ts';
 import { type Plan, type PlannedMachine, ROLES, SYSTEM_DISK, serialPortOf, subjectsOf } from './plan.ts';
 import { mirrorUrl } from './served.ts';
 import { COMPONENTS } from './versions.ts';
@@ -154,6 +155,12 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
     cluster('KFS_SITE_NAMESPACES', 'their namespaces, each once, a list', plan =>
       siteNamespaces(plan).join(' '),
     ),
+  ),
+  cluster('KFS_METRICS_DAYS', 'how many days of metrics and logs are kept', plan =>
+    String((plan.metrics ?? METRICS_DEFAULTS).days),
+  ),
+  cluster('KFS_METRICS_GIBIBYTES', 'the size of the volume for metrics, and of that for logs', plan =>
+    String((plan.metrics ?? METRICS_DEFAULTS).gibibytes),
   ),
   cluster('KFS_FIRST', 'the name of the first machine, which starts the cluster alone', plan =>
     subjectsOf(plan, 'first').join(''),

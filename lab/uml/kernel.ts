@@ -24,7 +24,7 @@ const SPACE = 4 * 2 ** 30;
 
 export async function ensureKernel(report: Report = () => {}, signal?: AbortSignal): Promise<UmlKernel> {
   const parts = await inputs();
-  const id = digestOf(RECIPE, pinnedKernels()[0]!.sha256, ...parts.flatMap(part => [part.name, part.text]));
+  const id = idOf(parts);
   const wanted = { path: cacheFolder('uml', id), what: "the lab's kernel", report, signal };
   await fetchPublished({ ...wanted, phase: 'kernel' });
   const folder = await cached({
@@ -35,6 +35,12 @@ export async function ensureKernel(report: Report = () => {}, signal?: AbortSign
   const release = (await readFile(join(folder, 'release'), 'utf8')).trim();
   return { linux: join(folder, 'linux'), release, modules: join(folder, 'modules') };
 }
+
+/** Where the kernel of these sources is, or will be. */
+export const kernelFolder = async (): Promise<string> => cacheFolder('uml', idOf(await inputs()));
+
+const idOf = (parts: Input[]): string =>
+  digestOf(RECIPE, pinnedKernels()[0]!.sha256, ...parts.flatMap(part => [part.name, part.text]));
 
 interface Input {
   name: string;

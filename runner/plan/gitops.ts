@@ -1,0 +1,114 @@
+/** The Git repository from which Flux deploys applications: the plan's field `gitops`. */
+import { z } from 'zod';
+import { label, say } from './fields.ts';
+import type { Plan } from './plan.ts';
+import type { Rule } from './rule.ts';
+
+/** Steps write these values into shell text and YAML, so no other characters are safe. */
+const REPOSITORY = /^ssh:\/\/\w[\w.-]*@(?<host>\w[\w.-]*)(?::(?<port>[1-9]\d{0,4}))?(?:\/[\w~][\w.~+-]*)+$/;
+const BRANCH = /^(?!.*\.\.)\w[\w.-]*(\/\w[\w.-]*)*$/;
+const HOST_KEY = /^(?<type>ssh-ed25519|ssh-rsa|ecdsa-sha2-nistp\d{3}) (?<key>[A-Za-z0-9+/]+=*)$/;
+
+/** The value isn't quoted unless it has the form for scp, because a URL may contain a password. */
+function problemOfRepository(text: string): string {
+  const meant = text.replace(/^([\w.-]+@[\w.-]+):\/?/, 'ssh://$1/').replace(/\/$/, '');
+  if (REPOSITORY.test(meant)) return say("Flux can't read this form of the URL", `write \`${meant}\``);
+  if (/^https?:/.test(text))
+    return say('the deploy key works only with ssh', 'write `ssh://git@HOST/PATH`, without a password');
+  return say(
+    "that isn't the ssh URL of a repository",
+    'write `ssh://USER@HOST/PATH` or `ssh://USER@HOST:PORT/PATH`, with a number as the port',
+  );
+}
+
+/** A key begins with its own type, and consists of fields that each begin with their length. */
+function isHostKey(text: string): boolean {
+  const { type, key } = HOST_KEY.exec(text)?.groups ?? {};
+  if (!type || !key) return false;
+  const bytes = Buffer.from(key, 'base64');
+  const fields: Buffer[] = [];
+  let at = 0;
+  while (at + 4 <= bytes.length) {
+    const start = at + 4;
+    at = start + bytes.readUInt32BE(at);
+    fields.push(bytes.subarray(start, at));
+  }
+  return at === bytes.length && fields.length > 1 && fields[0]?.toString() === type;
+}
+
+/** People paste the line of `ssh-keyscan`, which begins with the host, or a `.pub` file, which ends with a comment. */
+const bareKey = (text: string): string =>
+  /(?:^|\s)((?:ssh|ecdsa)-\S+)\s+(AAAA\S*)/.exec(text)?.slice(1).join(' ') ?? text;
+
+export const gitops = z
+  .strictObject({
+    repository: z
+      .string()
+      .refine(text => REPOSITORY.test(text), { error: ({ input }) => problemOfRepository(String(input)) })
+      .describe('The repository, as `ssh://USER@HOST/PATH` or `ssh://USER@HOST:PORT/PATH`.'),
+    hostKey: z
+      .string()
+      .overwrite(bareKey)
+      .refine(isHostKey, {
+        error: ({ input }) =>
+          say(
+            String(input).includes('SHA256:')
+              ? "that is the key's fingerprint, and not the key"
+              : "that isn't a whole public ssh key",
+            'paste the line that `ssh-keyscan -t ed25519 HOST` prints',
+          ),
+      })
+      .describe("The server's public host key, such as `ssh-ed25519 AAAA…`."),
+    branch: z
+      .string()
+      .refine(text => BRANCH.test(text), {
+        error: ({ input }) =>
+          say(`\`${String(input)}\` can't be used as a branch here`, 'write a name such as `main`'),
+      })
+      .default('main')
+      .describe('The branch to deploy.'),
+    namespaces: z
+      .array(label)
+      .min(1, say('Flux has no namespace to deploy to', 'list at least one, such as `[feeds]`'))
+      .describe('The only namespaces in which Flux may change objects.'),
+  })
+  .optional()
+  .describe(
+    'Deployment from Git with Flux. Without this field, the steps of its chapter have nothing to do.',
+  );
+
+/** The line for `known_hosts`, which names a port only if it isn't ssh's own. */
+export function knownHost({ gitops }: Pick<Plan, 'gitops'>): string {
+  if (!gitops) return '';
+  const { host, port = '22' } = REPOSITORY.exec(gitops.repository)?.groups ?? {};
+  return `${port === '22' ? host : `[${host}]:${port}`} ${gitops.hostKey}`;
+}
+
+/** Sorted, so that another order in the plan makes no step stale. */
+export const gitopsNamespaces = ({ gitops }: Plan): string[] => [...new Set(gitops?.namespaces)].sort();
+
+const OF_THE_BOOK =
+  /^(kube-.*|default|storage|book|hello|news|front-door|metrics|(metallb|cnpg|flux)-system|balancer|restore-trial)$/;
+
+const needsApplications: Rule = ({ gitops, applications }) => {
+  if (!gitops || applications) return [];
+  const next = 'add `applications`, as in the chapter Your applications';
+  return [{ path: ['gitops'], what: 'GitOps builds on the chapter Your applications', next }];
+};
+
+const namespacesApart: Rule = ({ gitops }) =>
+  (gitops?.namespaces ?? []).flatMap((name, index) => {
+    if (!OF_THE_BOOK.test(name ?? '')) return [];
+    const what = `the book's steps own objects in the namespace ${name}, so Flux may not change it`;
+    return [{ path: ['gitops', 'namespaces', index], what, next: 'give the application its own namespace' }];
+  });
+
+const keysApart: Rule = ({ gitops, applications }) =>
+  (applications?.sites ?? []).flatMap((site, index) => {
+    if (!gitops || site?.namespace !== 'flux-system') return [];
+    const what = "the namespace flux-system holds Flux's keys, so the ingress controller may not read it";
+    const path = ['applications', 'sites', index, 'namespace'];
+    return [{ path, what, next: "name a namespace of the site's own" }];
+  });
+
+export const gitopsRules: Rule[] = [needsApplications, namespacesApart, keysApart];

@@ -77,6 +77,22 @@ databases:
   files: { /: databases/root.tar, /busybox: busybox/busybox }
   entrypoint: [/bin/sh]
   user: "65534:65534"
+# The chapter "GitOps with Flux". Each tag is the version of the component, although helm-controller has its own.
+source-controller:
+  component: flux
+  files: { /source-controller: flux/source-controller }
+  entrypoint: [/source-controller]
+  user: "65534:65534"
+kustomize-controller:
+  component: flux
+  files: { /kustomize-controller: flux/kustomize-controller }
+  entrypoint: [/kustomize-controller]
+  user: "65534:65534"
+helm-controller:
+  component: flux
+  files: { /helm-controller: flux/helm-controller }
+  entrypoint: [/helm-controller]
+  user: "65534:65534"
 # The chapter "Your applications".
 metallb-controller:
   component: metallb

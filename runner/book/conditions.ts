@@ -19,6 +19,12 @@ export const MEANINGS: Record<Condition, Meaning> = {
     cluster: "a cluster that assigns the network's addresses",
     next: 'add `network.devices` to the plan',
   },
+  gitops: {
+    isMet: plan => plan.gitops !== undefined,
+    needs: 'gitops in the plan',
+    cluster: 'a cluster that deploys from Git',
+    next: 'add `gitops` to the plan, or run `kfs lab gitops`',
+  },
   metrics: {
     isMet: plan => plan.metrics !== undefined,
     needs: 'metrics in the plan',

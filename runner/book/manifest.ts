@@ -7,7 +7,15 @@ import type { Place } from '../../base/errors.ts';
 export type StepKind = 'step' | 'event' | 'show' | 'gate';
 
 /** Conditions on the plan: it has more than one machine, the cluster assigns addresses, or it has the field of that name. */
-export const CONDITIONS = ['several', 'dhcp', 'backup', 'alerts', 'applications', 'metrics'] as const;
+export const CONDITIONS = [
+  'several',
+  'dhcp',
+  'backup',
+  'alerts',
+  'applications',
+  'metrics',
+  'gitops',
+] as const;
 export type Condition = (typeof CONDITIONS)[number];
 
 export interface Check {

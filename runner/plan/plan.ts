@@ -70,6 +70,7 @@ export interface Plan {
   applications?:
     | { door: string; addresses: string; sites: { name: string; namespace: string }[] }
     | undefined;
+  gitops?: { repository: string; hostKey: string; branch: string; namespaces: string[] } | undefined;
   metrics?: { days: number; gibibytes: number } | undefined;
   /** In order; the first is the one that is brought up alone. */
   machines: PlannedMachine[];

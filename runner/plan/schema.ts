@@ -21,6 +21,7 @@ import {
   user,
   version,
 } from './fields.ts';
+import { gitops } from './gitops.ts';
 import { metrics } from './metrics.ts';
 import { CONSOLES, type Plan, ROLES } from './plan.ts';
 import { COMPONENTS, type Component, meantVersions, VERSIONS } from './versions.ts';
@@ -197,6 +198,7 @@ const written = z
     alerts,
     applications,
     metrics,
+    gitops,
     machines: z
       .array(machine)
       .min(1, say('the plan has no machine', 'describe at least one (`kfs plan init` asks for the details)'))

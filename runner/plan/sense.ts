@@ -1,6 +1,7 @@
 /** Does a plan of the right form make sense? Each rule says what is wrong, at which field, and what to do. */
 import { applicationRules } from './applications.ts';
 import { backupDiskRule, backupRule } from './backup.ts';
+import { gitopsRules } from './gitops.ts';
 import { metricsRule } from './metrics.ts';
 import type { Draft, Finding } from './rule.ts';
 import { addressRules } from './sense-addresses.ts';
@@ -18,4 +19,5 @@ export const senseFindings = (draft: Draft): Finding[] =>
     backupDiskRule,
     ...applicationRules,
     metricsRule,
+    ...gitopsRules,
   ].flatMap(rule => rule(draft));

@@ -9,6 +9,7 @@ import { ALERTS_HOUR } from './alerts.ts';
 import { siteNames, siteNamespaces } from './applications.ts';
 import { BACKUP_HOUR } from './backup.ts';
 import { buildBelow, buildOf } from './builds.ts';
+import { gitopsNamespaces, knownHost } from './gitops.ts';
 import { METRICS_DEFAULTS } from './metrics.ts';
 import { type Plan, type PlannedMachine, ROLES, SYSTEM_DISK, serialPortOf, subjectsOf } from './plan.ts';
 import { mirrorUrl } from './served.ts';
@@ -161,6 +162,19 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
   ),
   cluster('KFS_METRICS_GIBIBYTES', 'the size of the volume for metrics, and of that for logs', plan =>
     String((plan.metrics ?? METRICS_DEFAULTS).gibibytes),
+  ),
+  cluster(
+    'KFS_GITOPS_REPOSITORY',
+    'the repository that Flux deploys; empty without GitOps',
+    plan => plan.gitops?.repository ?? '',
+  ),
+  cluster('KFS_GITOPS_BRANCH', 'its branch', plan => plan.gitops?.branch ?? ''),
+  cluster('KFS_GITOPS_KNOWN_HOST', "its server's line for `known_hosts`", knownHost),
+  holding(
+    'sites',
+    cluster('KFS_GITOPS_NAMESPACES', 'the namespaces that Flux may change, a list', plan =>
+      gitopsNamespaces(plan).join(' '),
+    ),
   ),
   cluster('KFS_FIRST', 'the name of the first machine, which starts the cluster alone', plan =>
     subjectsOf(plan, 'first').join(''),

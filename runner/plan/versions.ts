@@ -23,6 +23,8 @@ export const VERSIONS = {
   victoria_logs: '1.52.2',
   node_exporter: '1.9.0',
   kube_state_metrics: '2.20.0',
+  flux: '1.10.3',
+  age: '1.2.1',
   go: '1.26.12',
 } as const;
 

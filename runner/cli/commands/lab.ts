@@ -5,6 +5,7 @@ import { probe } from '../../../lab/probe.ts';
 import { globals } from '../context.ts';
 import { registerApplications } from './lab/applications.ts';
 import { registerBack } from './lab/back.ts';
+import { registerGitops } from './lab/gitops.ts';
 import { registerLifecycle } from './lab/lifecycle.ts';
 import { registerMachines } from './lab/machines.ts';
 import { printProbe } from './lab/print.ts';
@@ -18,6 +19,7 @@ export function register(cli: Command): void {
   registerSaves(lab);
   registerServers(lab);
   registerApplications(lab);
+  registerGitops(lab);
   lab
     .command('probe')
     .description("show what this host allows, what it doesn't, and what you can do about it")

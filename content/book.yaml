@@ -341,6 +341,9 @@ parts:
           - slug: applications-conformance
             title: Gateway API conformance
             ends: Your build of Traefik has passed the Gateway API's tests for HTTP.
+      - slug: public-certificates
+        title: Let's Encrypt certificates
+        ends: Your sites have a second name, with a publicly trusted certificate that renews itself.
       - slug: backups
         title: Backups
         ends: Your cluster sends an encrypted off-site backup every night.

@@ -51,6 +51,10 @@ export class LabServer {
     while (this.#pid()) await sleep(20);
   }
 
+  isRunning(): boolean {
+    return this.#pid() !== undefined;
+  }
+
   /** After the lab has started. */
   async resume(keeperPid: string): Promise<void> {
     const order = readJsonIfIntact(this.#orderFile, orderSchema);

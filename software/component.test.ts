@@ -30,6 +30,8 @@ const NOT_IN_PLAN = [
   'restic',
   'rest-server',
   'ntfy',
+  'knot',
+  'pebble',
   'miniflux',
   'gateway-conformance',
 ];

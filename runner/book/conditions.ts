@@ -37,6 +37,12 @@ export const MEANINGS: Record<Condition, Meaning> = {
     cluster: 'a cluster with addresses for applications',
     next: 'add `applications` to the plan, or run `kfs lab applications`',
   },
+  public: {
+    isMet: plan => plan.applications?.public !== undefined,
+    needs: 'applications.public in the plan',
+    cluster: 'a cluster with a public domain',
+    next: 'add `applications.public` to the plan, or run `kfs lab acme`',
+  },
   alerts: {
     isMet: plan => plan.alerts !== undefined,
     needs: 'alerts.server in the plan',

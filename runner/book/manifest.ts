@@ -13,8 +13,13 @@ export const CONDITIONS = [
   'backup',
   'alerts',
   'applications',
+<<<<<<< Updated upstream
   'metrics',
   'gitops',
+=======
+  'public',
+  'metrics',
+>>>>>>> Stashed changes
 ] as const;
 export type Condition = (typeof CONDITIONS)[number];
 

@@ -21,6 +21,7 @@ const KEYS_TO_THE_OUTSIDE = [
   'pki/machines/*/ssh',
   'pki/restic/{login,server.pem,known_hosts,id_ed25519*}',
   'pki/alerts',
+  'pki/acme',
 ];
 
 const BOOT_LIMIT_MS = 5 * 60_000;

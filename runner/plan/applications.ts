@@ -4,6 +4,7 @@ import { formatRange, overlap, parseAddress, parseRange, parseSpan } from './add
 import { address, label, span } from './fields.ts';
 import { holders } from './holders.ts';
 import type { Plan } from './plan.ts';
+import { ACME_NAMESPACE, publicDomain, publicDomainRule } from './public-domain.ts';
 import type { Draft, Rule } from './rule.ts';
 
 /** The front door's namespace, and the name of the site that it serves itself. */
@@ -23,6 +24,7 @@ export const applications = z
       'Free addresses in the subnet for other Services of the type LoadBalancer, such as `192.168.1.201-192.168.1.219`.',
     ),
     sites: z.array(site).default([]).describe('The web sites.'),
+    public: publicDomain,
   })
   .optional()
   .describe('Your own applications. Without this field, the steps of their chapter have nothing to do.');
@@ -33,8 +35,12 @@ const sitesOf = ({ applications }: Plan) =>
 /** Sorted, so that another order in the plan changes neither the certificate nor the door's pods. */
 const sorted = (words: string[]): string[] => [...new Set(words)].sort();
 
-export const siteNames = (plan: Plan): string[] =>
-  sorted(sitesOf(plan).map(({ name }) => `${name}.${plan.domain}`));
+const namesIn = (plan: Plan, domain: string | undefined): string[] =>
+  domain ? sorted(sitesOf(plan).map(({ name }) => `${name}.${domain}`)) : [];
+
+export const siteNames = (plan: Plan): string[] => namesIn(plan, plan.domain);
+
+export const publicSiteNames = (plan: Plan): string[] => namesIn(plan, plan.applications?.public?.domain);
 
 export const siteNamespaces = (plan: Plan): string[] =>
   sorted(sitesOf(plan).map(({ namespace }) => namespace));
@@ -98,10 +104,17 @@ const OF_THE_CLUSTER = /^(kube-.*|default|storage|metallb-system)$/;
 
 const namespacesApart: Rule = ({ applications }) =>
   (applications?.sites ?? []).flatMap((site, index) => {
-    if (!OF_THE_CLUSTER.test(site?.namespace ?? '')) return [];
+    const hasCredentials = applications?.public && site?.namespace === ACME_NAMESPACE;
+    if (!hasCredentials && !OF_THE_CLUSTER.test(site?.namespace ?? '')) return [];
     const path = ['applications', 'sites', index, 'namespace'];
     const what = `the namespace ${site?.namespace} belongs to the cluster, so the ingress controller may not read it`;
     return [{ path, what, next: "name a namespace of the site's own" }];
   });
 
-export const applicationRules: Rule[] = [doorApart, rangeApart, namesApart, namespacesApart];
+export const applicationRules: Rule[] = [
+  doorApart,
+  rangeApart,
+  namesApart,
+  namespacesApart,
+  publicDomainRule,
+];

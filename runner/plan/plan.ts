@@ -68,7 +68,12 @@ export interface Plan {
   backup?: { target: string; hour: number } | undefined;
   alerts?: { server: string; email?: string | undefined; hour: number } | undefined;
   applications?:
-    | { door: string; addresses: string; sites: { name: string; namespace: string }[] }
+    | {
+        door: string;
+        addresses: string;
+        sites: { name: string; namespace: string }[];
+        public?: { domain: string; provider: string; server: string } | undefined;
+      }
     | undefined;
   gitops?: { repository: string; hostKey: string; branch: string; namespaces: string[] } | undefined;
   metrics?: { days: number; gibibytes: number } | undefined;

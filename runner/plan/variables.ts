@@ -6,7 +6,7 @@
 import { CHECKOUT, type StatePaths } from '../state.ts';
 import { netmaskOf, nthAddress } from './addresses.ts';
 import { ALERTS_HOUR } from './alerts.ts';
-import { siteNames, siteNamespaces } from './applications.ts';
+import { publicSiteNames, siteNames, siteNamespaces } from './applications.ts';
 import { BACKUP_HOUR } from './backup.ts';
 import { buildBelow, buildOf } from './builds.ts';
 import { gitopsNamespaces, knownHost } from './gitops.ts';
@@ -163,6 +163,7 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
   cluster('KFS_METRICS_GIBIBYTES', 'the size of the volume for metrics, and of that for logs', plan =>
     String((plan.metrics ?? METRICS_DEFAULTS).gibibytes),
   ),
+<<<<<<< Updated upstream
   cluster(
     'KFS_GITOPS_REPOSITORY',
     'the repository that Flux deploys; empty without GitOps',
@@ -176,6 +177,30 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
       gitopsNamespaces(plan).join(' '),
     ),
   ),
+=======
+  holding(
+    'sites',
+    cluster(
+      'KFS_PUBLIC_DOMAIN',
+      "the domain of the sites' second names; empty without one",
+      plan => plan.applications?.public?.domain ?? '',
+    ),
+  ),
+  holding(
+    'sites',
+    cluster('KFS_PUBLIC_SITES', 'those names, a list', plan => publicSiteNames(plan).join(' ')),
+  ),
+  cluster(
+    'KFS_ACME_PROVIDER',
+    "lego's code for the provider of that domain's DNS",
+    plan => plan.applications?.public?.provider ?? '',
+  ),
+  cluster(
+    'KFS_ACME_SERVER',
+    "the URL of the public CA's ACME directory",
+    plan => plan.applications?.public?.server ?? '',
+  ),
+>>>>>>> Stashed changes
   cluster('KFS_FIRST', 'the name of the first machine, which starts the cluster alone', plan =>
     subjectsOf(plan, 'first').join(''),
   ),

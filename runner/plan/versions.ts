@@ -19,6 +19,7 @@ export const VERSIONS = {
   helm: '4.3.2',
   metallb: '0.16.2',
   traefik: '3.8.3',
+  lego: '5.10.3',
   victoria_metrics: '1.151.0',
   victoria_logs: '1.52.2',
   node_exporter: '1.9.0',

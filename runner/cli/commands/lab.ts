@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 import { probe } from '../../../lab/probe.ts';
 import { globals } from '../context.ts';
+import { registerAcme } from './lab/acme.ts';
 import { registerApplications } from './lab/applications.ts';
 import { registerBack } from './lab/back.ts';
 import { registerGitops } from './lab/gitops.ts';
@@ -19,7 +20,11 @@ export function register(cli: Command): void {
   registerSaves(lab);
   registerServers(lab);
   registerApplications(lab);
+<<<<<<< Updated upstream
   registerGitops(lab);
+=======
+  registerAcme(lab);
+>>>>>>> Stashed changes
   lab
     .command('probe')
     .description("show what this host allows, what it doesn't, and what you can do about it")

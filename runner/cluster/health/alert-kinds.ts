@@ -38,6 +38,11 @@ export const ALERT_KINDS = new Map<string, AlertKind>(
       'kfs renew',
       PAGES.renew,
     ),
+    acme: patient(
+      "The sites' public certificate is missing, or its renewal is overdue. Their private names still work.",
+      'kubectl logs --namespace=acme-system --selector=app=lego',
+      PAGES.acme,
+    ),
     etcd: urgent('An etcd member is unhealthy, or has lost quorum.', log('etcd'), PAGES.etcd),
     snapshots: patient('etcd has no recent snapshot.', log('etcd-snapshot'), PAGES.snapshots),
     containerd: urgent("The machine can't start containers.", log('containerd'), PAGES.containers),

@@ -37,8 +37,10 @@ const volumeSchema = z.object({
   class: z.string().nullable(),
   size: z.string(),
   volumeMode: z.string(),
-  /** Where its data is in the backup, or null if it's of a kind that isn't backed up. */
+  /** Where its data is in the backup, or null if it's excluded or of a kind that isn't backed up. */
   path: z.string().nullable(),
+  /** Where its data would be without the label `kfs/backup=no`. Up to 1.0.0, that label excluded nothing. */
+  excluded: z.string().optional(),
 });
 
 /** `partly`: the backup has the volume, but isn't known to have all its files. Then it doesn't count as `saved`. */
@@ -140,6 +142,14 @@ export async function findClaim(repository: Repository, backup: Backup, claim: s
       },
     );
   if (found?.path) return { ...found, claim, path: found.path };
+  if (found?.excluded)
+    throw new KfsError(
+      'refused',
+      `${claim} isn't in the backup ${backup.id}, because its label kfs/backup=no excluded it`,
+      {
+        next: 'name a backup from before that label with --from. If the PVC is gone, apply its manifest to get an empty one',
+      },
+    );
   if (found)
     throw new KfsError(
       'refused',

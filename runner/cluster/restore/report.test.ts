@@ -81,3 +81,16 @@ test('lost files are named with their claim or without one, and fail the restore
   assert.deepEqual([outside![0]!.back, outside!.at(-1)!.detail], [true, 'files are lost: /block/ab/x']);
   assert.deepEqual([inside!, outside!].map(hasAllData), [false, false]);
 });
+
+test("an excluded claim is reported as empty, doesn't fail the restore, and its pods are awaited", () => {
+  const items = [
+    claim('films'),
+    object('StatefulSet', 'player', { replicas: 1 }, {}),
+    pod(['StatefulSet', 'player'], { waiting: { reason: 'ContainerCreating' } }, 'films'),
+  ];
+  const volumes = [{ ...saved('films', null), excluded: '/block/f', saved: false, partly: false }];
+  const [films, player] = outcomesOf(JSON.stringify({ items }), { volumes, lost: [], since });
+  assert.deepEqual([films!.back, hasAllData([films!])], [false, true]);
+  assert.match(films!.detail, /empty.*kfs\/backup=no/);
+  assert.deepEqual([player!.detail, player!.unsaved], ['0 of 1 ready: ContainerCreating', undefined]);
+});

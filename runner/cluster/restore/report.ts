@@ -51,6 +51,8 @@ export interface Outcome {
   detail: string;
   /** The backup lacks it or one of its claims, so waiting doesn't help. */
   unsaved?: true;
+  /** The reader has excluded this claim, so it has an empty volume, with which its pods can start. */
+  empty?: true;
 }
 
 export interface Restored {
@@ -92,6 +94,14 @@ const lossInWords = (files: string[]): string =>
 function claimOutcome(claim: ClusterObject, { volumes, lost }: Restored): Outcome {
   const [kind, name] = ['claim', nameOf(claim)];
   const saved = volumes.find(volume => volume.claim === name);
+  if (saved?.excluded)
+    return {
+      kind,
+      name,
+      back: false,
+      detail: "it's empty: its label kfs/backup=no excluded it",
+      empty: true,
+    };
   if (!saved?.path) return { kind, name, back: false, detail: "it isn't in the backup", unsaved: true };
   if (!saved.saved)
     return {
@@ -152,4 +162,4 @@ const reasonsOf = ({ status }: ClusterObject): string[] => [
 
 /** False if the backup has data for a claim that doesn't have it now. */
 export const hasAllData = (outcomes: Outcome[]): boolean =>
-  outcomes.every(one => isWorkload(one) || one.back || one.unsaved);
+  outcomes.every(one => isWorkload(one) || one.back || one.unsaved || one.empty);

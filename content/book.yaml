@@ -26,7 +26,7 @@ hooks:
 procedures:
   restore-etcd:
     [restore-etcd-needed, restore-api-stop, restore-etcd-stop, restore-etcd-choose, restore-etcd-members,
-     restore-etcd-start, restore-api-start, restore-kubelets, restore-ready, node-routes-access,
+     restore-etcd-start, restore-flux, restore-api-start, restore-kubelets, restore-ready, node-routes-access,
      backup-rights, alerts-rights]
   replace-login-key:
     [theft-login-create, theft-login-add, theft-login-switch, theft-login-only, os-reader-key, os-config, backup-keys]
@@ -341,9 +341,15 @@ parts:
           - slug: applications-conformance
             title: Gateway API conformance
             ends: Your build of Traefik has passed the Gateway API's tests for HTTP.
+<<<<<<< Updated upstream
       - slug: public-certificates
         title: Let's Encrypt certificates
         ends: Your sites have a second name, with a publicly trusted certificate that renews itself.
+=======
+      - slug: operators
+        title: Operators and CloudNativePG
+        ends: An operator runs PostgreSQL, and has promoted a standby without losing a commit.
+>>>>>>> Stashed changes
       - slug: backups
         title: Backups
         ends: Your cluster sends an encrypted off-site backup every night.

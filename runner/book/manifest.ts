@@ -14,10 +14,15 @@ export const CONDITIONS = [
   'alerts',
   'applications',
 <<<<<<< Updated upstream
+<<<<<<< Updated upstream
   'metrics',
   'gitops',
 =======
   'public',
+  'metrics',
+>>>>>>> Stashed changes
+=======
+  'operators',
   'metrics',
 >>>>>>> Stashed changes
 ] as const;

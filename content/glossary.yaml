@@ -583,6 +583,12 @@ One-time step:
     needed, so the check runs only afterwards.
   see: [Step]
 
+Operator:
+  also: [operators]
+  text: >-
+    A controller that runs one application, such as a database, from objects of its own kinds.
+  see: [Controller, CustomResourceDefinition]
+
 OSD:
   also: [OSDs]
   text: >-

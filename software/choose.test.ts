@@ -9,6 +9,7 @@ const names = (chosen: typeof all) => chosen.map(({ name }) => name);
 test('what is optional is made only when it is named', () => {
   const optional = names(all.filter(component => component.optional));
   assert.deepEqual(optional, [
+    'cloudnative-pg',
     'csi-sanity',
     'databases',
     'gateway-conformance',

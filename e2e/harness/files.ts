@@ -39,6 +39,7 @@ const NAMED = {
     'software/os-image/reproducible.test.ts',
     'software/debian-files.test.ts',
     'lab/firmware.test.ts',
+    'e2e/living/drain.test.ts',
     'e2e/living/restore-claim.test.ts',
     'e2e/living/move-claim.test.ts',
     'e2e/living/spare-root.test.ts',

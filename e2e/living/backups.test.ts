@@ -335,3 +335,84 @@ until (: > /dev/tcp/127.0.0.1/6443) 2> /dev/null; do sleep 0.1; done
 now; status`);
   assert.deepEqual(seen, [WELL]);
 });
+
+/** `mark FIELD INDEX KEY VALUE` gives that claim a label or an annotation. */
+const MARK = `mark() { CLAIMS=$(jq ".items[$2].metadata.$1[\\"\${3:-kfs/backup}\\"] = \\"\${4:-no}\\"" <<< "$CLAIMS"); }
+files() { kfs-restic ls --tag=cluster latest --json | jq -r 'select(.type == "file").path' | grep volume | sort | xargs -d '\\n' echo; }`;
+
+test('the label excludes a volume of each class, the annotation none, and no restore takes one', async () => {
+  const seen = await inCluster(`${MARK}
+touch /var/lib/shared/volumes/{a/.hidden,ab}
+mark annotations 0; mark annotations 1; now 2> log; grep -c '^saved, because only the label' log; files
+first=$(newest)
+mark labels 0; mark labels 1; mark labels 2; now 2> log; grep ^excluded log; files
+sh -eu /run/etc/kfs/cluster.d/unsaved.sh
+${WORKSTATION}
+kfs backup claims | grep ^home; kfs --json backup list | jq '.[-1].complete'
+refused restore claim home/files --replace; refused restore file home/raw /
+kfs restore file home/files day --from "$first" >&2; cat day`);
+  assert.deepEqual(seen, [
+    '2',
+    '/block/volume.b /shared/volumes/a/.hidden /shared/volumes/a/day /shared/volumes/a/old/é * /shared/volumes/ab',
+    ...['excluded by its label: home/files', 'excluded by its label: home/raw', '/shared/volumes/ab'],
+    "claims that aren't in the backup: none",
+    ...[
+      'home/files  shared  8Mi   EXCLUDED',
+      'home/nas    none    8Mi   NO',
+      'home/raw    block   8Mi   EXCLUDED',
+    ],
+    'true',
+    "home/files isn't in the backup ID, because its label kfs/backup=no excluded it",
+    "home/raw isn't in the backup ID, because its label kfs/backup=no excluded it",
+    'monday',
+  ]);
+});
+
+test("the label never takes another volume's files out of the backup", async () => {
+  const seen = await inCluster(`${MARK}
+mark labels 0
+VOLUMES=$(jq '.items[2].spec.hostPath.path = "/var/lib/shared/volumes/a/old/"' <<< "$VOLUMES")
+now 2> log; grep ^saved log; files`);
+  assert.deepEqual(seen, [
+    'saved, because its files may be those of others: home/files',
+    '/block/volume.b /shared/volumes/a/day /shared/volumes/a/old/é *',
+  ]);
+});
+
+test("a database's primary is snapshotted after the other volumes", async () => {
+  const seen = await inCluster(`${MARK}
+cp images/volume.b images/volume.a; cp images/volume.b images/volume.c
+sed -i '1a test "$2" != create || echo "$4" >> /run/test/order' "$(command -v rbd)"
+mark labels 1 cnpg.io/instanceRole primary; now; cat order`);
+  assert.deepEqual(
+    seen,
+    ['a', 'c', 'b'].map(name => `block/volume.${name}@backup`),
+  );
+});
+
+test('a full restore creates excluded volumes empty, and restores those that an earlier edition saved', async () => {
+  const script = `${MARK}
+chmod 2750 /var/lib/shared/volumes/a
+mark labels 0; mark labels 1
+VOLUMES=$(jq '.items[1].spec.volumeMode = "Filesystem"' <<< "$VOLUMES")
+now; excluding=$(newest)
+VOLUMES=$(jq '.items[1].spec.volumeMode = "Block"' <<< "$VOLUMES")
+echo 'leave_out() { cat; }' >> /usr/local/lib/kfs/backup-tree.bash; now; earlier=$(newest)
+${steps('restore-volume-command')}
+mv /usr/local/sbin/kfs-restore-volume real
+stand_in kfs-restore-volume 'if test "$2" = /shared; then ./real "$@"; else echo "copied $2" >> calls; fi'
+stand_in backup-machine 'test "$1" = python3 && echo "quota $4 $5" >> calls || "$@"'
+stand_in kubectl true; stand_in mkfs.ext4 'echo formatted >> calls'
+stand_in rbd 'case $1 in info) exit 1 ;; create | rename) echo "$1 $3" >> calls ;; esac'
+rm /usr/local/bin/mkdir; mkdir restoring
+for backup in "$excluding" "$earlier"; do
+  rm -r /var/lib/shared/volumes; echo "$backup" > restoring/backup; : > calls
+  KFS_STATE=$PWD bash -euo pipefail -c "$RESTORE" > log 2>&1
+  xargs < calls; stat -c %a /var/lib/shared/volumes/a; ls /var/lib/shared/volumes/a | wc -l
+done`;
+  const created = 'quota /var/lib/shared/volumes/a 8388608 create --size=8';
+  assert.deepEqual(await onMachine(`${CLUSTER}\n${script}`, { ...ENV, RESTORE: steps('restore-volumes') }), [
+    ...[`${created} formatted rename block/volume.b`, '2750', '0'],
+    ...[`${created} rename block/volume.b copied /block/volume.b`, '2750', '2'],
+  ]);
+});

@@ -87,29 +87,59 @@ kfs-boot && show`;
   ]);
 });
 
-test('a blocked drain names the budget, and moves no pod', async () => {
-  const budget = (name: string, disruptionsAllowed: number) => ({
-    metadata: { namespace: 'home', name },
-    status: { disruptionsAllowed, expectedPods: 1, desiredHealthy: 1, currentHealthy: 1 },
-  });
+const pod = (name: string, nodeName: string, labels: object) => ({
+  ...{ kind: 'Pod', metadata: { namespace: 'home', name, labels } },
+  spec: { nodeName },
+});
+const budget = (name: string, selector: object, metadata: object = {}) => ({
+  ...{ metadata: { namespace: 'home', name, ...metadata }, spec: { selector } },
+  status: { disruptionsAllowed: 0, desiredHealthy: 1, currentHealthy: 1 },
+});
+const DATABASE = { 'cnpg.io/cluster': 'db', 'cnpg.io/podRole': 'instance' };
+const PRIMARY = budget(
+  'db-primary',
+  { matchLabels: DATABASE },
+  { labels: DATABASE, ownerReferences: [{ kind: 'Cluster', name: 'db' }] },
+);
+
+/** What happens after a dry run that fails. `drain.test.ts` has the same step with a real API server. */
+function blockedDrain(items: object[], nodes = 'n1 n2'): Promise<string[]> {
   const script = `stand_in kubectl 'case "$*" in
+  apply*) grep -q unschedulable && echo cordoned || echo uncordoned ;;
   *dry-run*) exit 1 ;;
   drain*) echo drained ;;
-  *poddisruptionbudgets*) echo "$BUDGETS" ;;
+  *poddisruptionbudgets*) echo "$OBJECTS" ;;
   *deployments*) echo "{\\"items\\": []}" ;;
 esac'
 PATH=/run/test/bin:$PATH bash -euo pipefail -c "$STEP" || echo failed`;
-  const lines = await onMachine(script, {
-    ...{
-      KFS_STATE: '/run/test',
-      KFS_MACHINE: 'n1',
-      KFS_NODE_MACHINES: 'n1 n2',
-      STEP: steps('upgrade-drain'),
-    },
-    BUDGETS: JSON.stringify({ items: [budget('free', 1), budget('photos', 0)] }),
-  });
-  assert.deepEqual(lines, [
-    'the budget home/photos allows no eviction: it requires 1 healthy pods, and there are 1',
-    'failed',
+  const env = { KFS_STATE: '/run/test', KFS_MACHINE: 'n1', KFS_NODE_MACHINES: nodes };
+  return onMachine(script, { ...env, STEP: steps('upgrade-drain'), OBJECTS: JSON.stringify({ items }) });
+}
+
+test("a blocked drain names the budgets of this node's pods, moves no pod, and uncordons", async () => {
+  const where = (operator: string, key: string, ...values: string[]) =>
+    budget(`${operator}-${key}`, { matchExpressions: [{ key, operator, ...(values[0] && { values }) }] });
+  const lines = await blockedDrain([
+    ...[pod('a', 'n1', { app: 'photos' }), pod('b', 'n2', { app: 'films', tier: 'web' })],
+    ...['photos', 'films'].map(app => budget(app, { matchLabels: { app } })),
+    ...['In', 'NotIn'].flatMap(word => [where(word, 'app', 'x', 'photos'), where(word, 'tier', 'web')]),
+    ...['Exists', 'DoesNotExist'].flatMap(word => [where(word, 'app'), where(word, 'tier')]),
   ]);
+  assert.deepEqual(lines, [
+    'cordoned',
+    ...['photos', 'In-app', 'NotIn-tier', 'Exists-app', 'DoesNotExist-tier'].map(
+      name => `the budget home/${name} allows no eviction: it requires 1 healthy pods, and there are 1`,
+    ),
+    ...['uncordoned', 'failed'],
+  ]);
+});
+
+test("an operator's budget doesn't stop the drain, unless its database has no standby", async () => {
+  const [one, two] = [pod('db-1', 'n1', DATABASE), pod('db-2', 'n1', DATABASE)];
+  assert.deepEqual(await blockedDrain([one, two, PRIMARY]), ['cordoned', 'drained']);
+  assert.match(
+    (await blockedDrain([one, PRIMARY])).join(),
+    /only one instance.*enablePDB: false,uncordoned,failed$/,
+  );
+  assert.deepEqual(await blockedDrain([one, PRIMARY], 'n1'), ['']);
 });

@@ -31,6 +31,12 @@ export const MEANINGS: Record<Condition, Meaning> = {
     cluster: 'a cluster that keeps metrics and logs',
     next: 'add `metrics` to the plan',
   },
+  operators: {
+    isMet: plan => Boolean(plan.operators?.length),
+    needs: 'operators in the plan',
+    cluster: 'a cluster with CloudNativePG',
+    next: 'add `operators: [cloudnative-pg]` to the plan',
+  },
   applications: {
     isMet: plan => plan.applications !== undefined,
     needs: 'applications in the plan',

@@ -12,7 +12,7 @@ export const COMMITS: Record<string, string> = {
 };
 
 /** The first and the last step of each part of the procedure `restore-etcd` that a full restore shares. */
-const REPLACE_ETCD = ['restore-api-stop', 'restore-etcd-start'];
+const REPLACE_ETCD = ['restore-api-stop', 'restore-flux'];
 const RESTART_KUBELETS = ['restore-kubelets', 'restore-ready'];
 
 /** The steps of `kfs restore everything` that bring the data back. `restoreEtcd` is that procedure. */
@@ -59,6 +59,7 @@ export const STEPS = {
     rollBack: 'upgrade-os-back',
     boot: 'upgrade-os-try',
   },
+  backup: { collect: 'backup-tree' },
   shutdown: { unit: 'shutdown-unit' },
   /** From each of these steps on, `kfs health` expects that part of the cluster. */
   health: {

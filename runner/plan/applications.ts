@@ -100,7 +100,7 @@ const namesApart: Rule = ({ applications, machines = [], api, domain }) => {
   });
 };
 
-const OF_THE_CLUSTER = /^(kube-.*|default|storage|metallb-system)$/;
+const OF_THE_CLUSTER = /^(kube-.*|default|storage|metallb-system|cnpg-system)$/;
 
 const namespacesApart: Rule = ({ applications }) =>
   (applications?.sites ?? []).flatMap((site, index) => {

@@ -23,6 +23,7 @@ import {
 } from './fields.ts';
 import { gitops } from './gitops.ts';
 import { metrics } from './metrics.ts';
+import { operators } from './operators.ts';
 import { CONSOLES, type Plan, ROLES } from './plan.ts';
 import { COMPONENTS, type Component, meantVersions, VERSIONS } from './versions.ts';
 
@@ -197,6 +198,7 @@ const written = z
     backup,
     alerts,
     applications,
+    operators,
     metrics,
     gitops,
     machines: z

@@ -3,6 +3,7 @@ import { applicationRules } from './applications.ts';
 import { backupDiskRule, backupRule } from './backup.ts';
 import { gitopsRules } from './gitops.ts';
 import { metricsRule } from './metrics.ts';
+import { operatorsRule } from './operators.ts';
 import type { Draft, Finding } from './rule.ts';
 import { addressRules } from './sense-addresses.ts';
 import { machineRules } from './sense-machines.ts';
@@ -18,6 +19,7 @@ export const senseFindings = (draft: Draft): Finding[] =>
     backupRule,
     backupDiskRule,
     ...applicationRules,
+    operatorsRule,
     metricsRule,
     ...gitopsRules,
   ].flatMap(rule => rule(draft));

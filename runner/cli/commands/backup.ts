@@ -85,7 +85,7 @@ async function claims(command: Command, from: string | undefined): Promise<void>
       one.claim ?? `none (${one.volume})`,
       one.class || 'none',
       one.size,
-      one.saved ? 'yes' : one.partly ? 'PARTLY' : 'NO',
+      one.saved ? 'yes' : one.partly ? 'PARTLY' : one.excluded ? 'EXCLUDED' : 'NO',
     ])
     .sort();
   const text = `${nameOf(backup)}\n${table([['CLAIM', 'CLASS', 'SIZE', 'SAVED'], ...rows]).trimEnd()}`;

@@ -78,6 +78,11 @@ export const ALERT_KINDS = new Map<string, AlertKind>(
       'kubectl get pods --all-namespaces',
       PAGES.alerts,
     ),
+    databases: urgent(
+      'A database lacks an instance, so its commits may wait, or its operator is down.',
+      'kubectl get clusters.postgresql.cnpg.io --all-namespaces',
+      PAGES.databases,
+    ),
     quotas: patient('A shared volume is nearly full.', 'kubectl get pvc --all-namespaces', PAGES.alerts),
     card: patient(
       'The network interface has hung. If that happens again, add another network card.',

@@ -31,6 +31,7 @@ export const PAGES = {
   volumes: link('Monitor volume usage', 'one-machine/storage-volumes', 'monitor-volume-usage'),
   address: link('A virtual IP for the API', 'many-machines/scale-out-address'),
   backups: link('Nightly backups', 'living-with-it/backups-nightly'),
+  databases: link('Operators and CloudNativePG', 'living-with-it/operators'),
   alerts: link('Alerts', 'living-with-it/alerts'),
   smart: link('Alerts', 'living-with-it/alerts', 'test-disks-and-network-interfaces'),
 } satisfies Record<string, BookLink>;

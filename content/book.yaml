@@ -341,15 +341,12 @@ parts:
           - slug: applications-conformance
             title: Gateway API conformance
             ends: Your build of Traefik has passed the Gateway API's tests for HTTP.
-<<<<<<< Updated upstream
       - slug: public-certificates
         title: Let's Encrypt certificates
         ends: Your sites have a second name, with a publicly trusted certificate that renews itself.
-=======
       - slug: operators
         title: Operators and CloudNativePG
         ends: An operator runs PostgreSQL, and has promoted a standby without losing a commit.
->>>>>>> Stashed changes
       - slug: backups
         title: Backups
         ends: Your cluster sends an encrypted off-site backup every night.

@@ -13,18 +13,10 @@ export const CONDITIONS = [
   'backup',
   'alerts',
   'applications',
-<<<<<<< Updated upstream
-<<<<<<< Updated upstream
   'metrics',
   'gitops',
-=======
   'public',
-  'metrics',
->>>>>>> Stashed changes
-=======
   'operators',
-  'metrics',
->>>>>>> Stashed changes
 ] as const;
 export type Condition = (typeof CONDITIONS)[number];
 

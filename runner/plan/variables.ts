@@ -163,7 +163,6 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
   cluster('KFS_METRICS_GIBIBYTES', 'the size of the volume for metrics, and of that for logs', plan =>
     String((plan.metrics ?? METRICS_DEFAULTS).gibibytes),
   ),
-<<<<<<< Updated upstream
   cluster(
     'KFS_GITOPS_REPOSITORY',
     'the repository that Flux deploys; empty without GitOps',
@@ -177,7 +176,6 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
       gitopsNamespaces(plan).join(' '),
     ),
   ),
-=======
   holding(
     'sites',
     cluster(
@@ -200,7 +198,6 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
     "the URL of the public CA's ACME directory",
     plan => plan.applications?.public?.server ?? '',
   ),
->>>>>>> Stashed changes
   cluster('KFS_FIRST', 'the name of the first machine, which starts the cluster alone', plan =>
     subjectsOf(plan, 'first').join(''),
   ),

@@ -19,11 +19,8 @@ export const VERSIONS = {
   helm: '4.3.2',
   metallb: '0.16.2',
   traefik: '3.8.3',
-<<<<<<< Updated upstream
   lego: '5.10.3',
-=======
   cloudnative_pg: '1.30.2',
->>>>>>> Stashed changes
   victoria_metrics: '1.151.0',
   victoria_logs: '1.52.2',
   node_exporter: '1.9.0',

@@ -20,11 +20,8 @@ export function register(cli: Command): void {
   registerSaves(lab);
   registerServers(lab);
   registerApplications(lab);
-<<<<<<< Updated upstream
   registerGitops(lab);
-=======
   registerAcme(lab);
->>>>>>> Stashed changes
   lab
     .command('probe')
     .description("show what this host allows, what it doesn't, and what you can do about it")

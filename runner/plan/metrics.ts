@@ -12,16 +12,16 @@ const whole = (unit: keyof typeof METRICS_DEFAULTS, most: number) => {
   const error = ({ input }: { input?: unknown }) =>
     say(
       `\`${String(input)}\` isn't a number of ${unit} from 1 to ${most}`,
-      `write a whole number without a unit, such as \`${METRICS_DEFAULTS[unit]}\``,
+      `write a whole number, such as \`${METRICS_DEFAULTS[unit]}\``,
     );
-  return z.int({ error }).min(1, { error }).max(most, { error }).default(METRICS_DEFAULTS[unit]);
+  return z.int().min(1, { error }).max(most, { error }).default(METRICS_DEFAULTS[unit]);
 };
 
 export const metrics = z
   .strictObject({
-    days: whole('days', 3650).describe('How many days of metrics and logs to keep.'),
+    days: whole('days', 3650).describe('How many days of metrics and logs to keep: a number, such as `30`.'),
     gibibytes: whole('gibibytes', 1024).describe(
-      'The size in GiB of each of the two volumes, for metrics and for logs. It can only grow.',
+      'The size in GiB of each of the two volumes, for metrics and for logs: a number, such as `2`. It can only grow.',
     ),
   })
   .optional()

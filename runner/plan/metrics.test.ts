@@ -1,0 +1,33 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { catalogue } from '../pki/catalogue.ts';
+import { parsePlan } from './load.ts';
+import { ONE } from './testing/plans.ts';
+
+const door = (sites: string) =>
+  `applications: { door: 192.0.2.200, addresses: 192.0.2.201-192.0.2.219, sites: [${sites}] }\n`;
+const SITE = door('{ name: metrics, namespace: metrics }');
+const parsed = (fields: string) => parsePlan(`${ONE}${fields}\n`, 'cluster.yaml');
+
+test('the field has defaults, and only with it does the collector get a certificate', () => {
+  const { plan, issues } = parsed(`${SITE}metrics: { days: 7 }`);
+  assert.deepEqual(issues, []);
+  assert.deepEqual(plan?.metrics, { days: 7, gibibytes: 2 });
+  const certified = (fields: string) =>
+    catalogue(parsed(fields).plan!).some(({ file }) => file === 'cluster/collector');
+  assert.deepEqual([certified(SITE), certified(`${SITE}metrics: {}`)], [false, true]);
+});
+
+for (const [mistake, fields, next] of [
+  ['no ingress controller', 'metrics: {}', /add `applications`/],
+  ['no site', `${door('')}metrics: {}`, /add `- { name: metrics, namespace: metrics }`/],
+  ['another namespace', `${door('{ name: metrics, namespace: graphs }')}metrics: {}`, /namespace: metrics/],
+  ['days with a unit', `${SITE}metrics: { days: 30d }`, /a number, such as `30`/],
+  ['no days', `${SITE}metrics: { days: 0 }`, /such as `30`/],
+  ['a size with a unit', `${SITE}metrics: { gibibytes: 2Gi }`, /a number, such as `2`/],
+] as const)
+  test(`${mistake}: one issue says what to write`, () => {
+    const { issues } = parsed(fields);
+    assert.equal(issues.length, 1);
+    assert.match(issues[0]!.next, next);
+  });

@@ -32,7 +32,7 @@ procedures:
     [theft-login-create, theft-login-add, theft-login-switch, theft-login-only, os-reader-key, os-config, backup-keys]
   renew:
     [renew-issue, etcd-keys, base-services-ca, base-registry-keys, control-keys, node-keys, renew-kubelets,
-     apps-certificate, apps-certificate-status, node-metrics, renew-in-use, backup-keys]
+     apps-certificate, apps-certificate-status, node-metrics, metrics-keys, renew-in-use, backup-keys]
   replace-disk: [disk-forget, ceph-osd-former, ceph-osd, ceph-osd-key, disk-copies]
   shutdown: [shutdown-all]
 # The ways through the book. With `has`, a route leaves out all drills, and the lessons of pages that aren't in `lessons`.
@@ -377,6 +377,13 @@ parts:
           - slug: alerts-drills
             title: Test the alerts
             ends: Each failure has raised exactly one alert.
+      - slug: metrics
+        title: Metrics and graphs
+        ends: You can see a month of your cluster's history as graphs.
+        pages:
+          - slug: metrics-logs
+            title: Logs and queries
+            ends: You have explained a failure from its metrics and logs, after its pod was gone.
       - slug: renewal
         title: Renewing certificates
         ends: Every component has a certificate for another year.

@@ -677,6 +677,12 @@ Probe:
     readiness probe takes its pod out of its Services.
   see: [Kubelet, EndpointSlice]
 
+PromQL:
+  text: >-
+    Prometheus's query language. A query selects time series by their name and labels, and calculates rates, sums, or
+    percentiles from them.
+  see: [VictoriaMetrics]
+
 Provisioner:
   also: [provisioners, dynamic provisioning]
   text: >-
@@ -953,6 +959,17 @@ Version skew:
     The difference in version between a cluster's components. Kubernetes limits it: a kubelet may be up to three minor
     versions older than the API server, but never newer.
   see: [API server, Kubelet]
+
+VictoriaLogs:
+  text: >-
+    A database for logs. It stores each line with fields that say where it came from, and searches them with the
+    language LogsQL.
+  see: [VictoriaMetrics]
+
+VictoriaMetrics:
+  text: >-
+    A time series database that stores metrics in Prometheus's format, and answers queries in PromQL.
+  see: [PromQL, VictoriaLogs]
 
 Virtual IP:
   also: [VIP, virtual IPs, virtual IP address]

@@ -22,6 +22,13 @@ export function findingsPanel({ faults, warnings }: Health, base: string): HTMLE
 const withCode = (text: string) =>
   text.split('`').map((piece, at) => (at % 2 ? h('code', {}, piece) : piece));
 
+export function historyPanel({ history }: Health): HTMLElement | undefined {
+  const links = history?.map(({ title, url }) =>
+    h('p', {}, h('a', { href: url, target: '_blank', rel: 'noreferrer' }, title)),
+  );
+  return links && panel('history', 'History', ...links);
+}
+
 export function changesPanel({ changes, machines }: Health, clock: (at: number) => string): HTMLElement {
   const items = changes
     .toReversed()

@@ -4,7 +4,7 @@ import { h } from '../dom.ts';
 import { icon } from '../icons.ts';
 import { morph } from './morph.ts';
 import { network } from './network.ts';
-import { changesPanel, findingsPanel, partsPanel } from './panels.ts';
+import { changesPanel, findingsPanel, historyPanel, partsPanel } from './panels.ts';
 import { age, minutes } from './times.ts';
 
 const ICONS = { well: 'done', unwell: 'failed', asking: 'running', empty: 'todo', old: 'stale' } as const;
@@ -49,7 +49,13 @@ export class ClusterView {
         ageMs > 0 && h('strong', {}, `That was ${age(ageMs)}.`),
       ),
       network(health, { now, open: this.#open, canPress: this.#canPress }),
-      h('div', { class: 'cluster-side' }, findingsPanel(health, this.#base), changesPanel(health, clock)),
+      h(
+        'div',
+        { class: 'cluster-side' },
+        findingsPanel(health, this.#base),
+        changesPanel(health, clock),
+        historyPanel(health),
+      ),
       partsPanel(health, this.#base, now),
     ]);
     this.element.toggleAttribute('data-old', ageMs > 0);

@@ -84,6 +84,12 @@ export const ALERT_KINDS = new Map<string, AlertKind>(
       PAGES.databases,
     ),
     quotas: patient('A shared volume is nearly full.', 'kubectl get pvc --all-namespaces', PAGES.alerts),
+    metrics: patient("The machine's metrics don't reach their server.", log('vmagent'), PAGES.metrics),
+    logs: patient(
+      "The machine's journal doesn't reach its server.",
+      'kubectl get pods --namespace=metrics',
+      PAGES.logs,
+    ),
     card: patient(
       'The network interface has hung. If that happens again, add another network card.',
       'sudo journalctl -e -p warning _TRANSPORT=kernel',

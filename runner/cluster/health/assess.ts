@@ -1,5 +1,6 @@
 /** From the readings to what page and terminal show. Pure. */
 import { faultsOf } from './faults.ts';
+import { historyOf } from './history.ts';
 import { machineHealth } from './machines.ts';
 import type { Finding, Health, MachineHealth } from './model.ts';
 import { partsOf } from './parts.ts';
@@ -12,6 +13,7 @@ export function assess(seen: Seen): Health {
   const machines = seen.plan.machines.map(machine => machineHealth(seen, machine));
   const parts = partsOf(seen, machines);
   const faults = faultsOf(seen, machines);
+  const history = historyOf(seen.plan, machines);
   return {
     at: seen.now,
     name,
@@ -19,6 +21,7 @@ export function assess(seen: Seen): Health {
     ...verdictOf(seen, machines, faults),
     ...{ machines, parts, faults },
     warnings: warningsOf(seen, machines, parts, faults),
+    ...(history.length > 0 && { history }),
     changes: [],
   };
 }

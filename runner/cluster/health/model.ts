@@ -18,6 +18,8 @@ export interface Health {
   faults: Finding[];
   /** What the details show beyond that. */
   warnings: Finding[];
+  /** The cluster's graphs and logs, if it keeps them. */
+  history?: SiteLink[];
   /** What has changed while somebody looked, oldest first. */
   changes: Change[];
 }
@@ -72,6 +74,12 @@ export type PartId = 'machines' | 'address' | 'etcd' | 'ceph' | 'kubernetes' | '
 export interface BookLink {
   title: string;
   path: string;
+}
+
+/** A web site of the cluster. */
+export interface SiteLink {
+  title: string;
+  url: string;
 }
 
 /** One subject of the cluster, in sentences. */

@@ -33,5 +33,7 @@ export const PAGES = {
   backups: link('Nightly backups', 'living-with-it/backups-nightly'),
   databases: link('Operators and CloudNativePG', 'living-with-it/operators'),
   alerts: link('Alerts', 'living-with-it/alerts'),
+  metrics: link('Metrics and graphs', 'living-with-it/metrics'),
+  logs: link('Logs and queries', 'living-with-it/metrics-logs'),
   smart: link('Alerts', 'living-with-it/alerts', 'test-disks-and-network-interfaces'),
 } satisfies Record<string, BookLink>;

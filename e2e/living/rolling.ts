@@ -4,10 +4,20 @@ import { powerOn } from '../book/as-root.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import type { Suite } from '../harness/suite.ts';
 import { lacking, PATIENCE_MS, type TestCluster, type Trials, tryInOrder } from './trials.ts';
-import { blockedUpgrade, buildFormer, failTrials, goBack, tryRoot, upgrade, upgradeOs } from './upgrades.ts';
+import {
+  blockedUpgrade,
+  buildFormer,
+  failTrials,
+  goBack,
+  startDatabase,
+  tryRoot,
+  upgrade,
+  upgradeOs,
+} from './upgrades.ts';
 
 const TRIALS: Trials = {
   'three machines run the former versions, with ledgers': buildFormer,
+  'CloudNativePG runs a database with a standby, and takes commits': startDatabase,
   'an upgrade refuses a skipped minor version and an unwell machine, and names a blocking budget':
     blockedUpgrade,
   'the upgrade goes on, renews the certificates, and loses nothing': upgrade,
@@ -26,7 +36,7 @@ const MAINTENANCE: Trials = {
 export const rollingSuite: Suite = {
   name: 'rolling',
   scope: 'full',
-  minutes: 130,
+  minutes: 160,
   about:
     'three machines upgrade and roll back; with --full they replace a disk, shut down, and renew expired certificates',
   run: inBookLab('rolling', (lab, context) =>

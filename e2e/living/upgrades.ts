@@ -1,12 +1,14 @@
 /** The trials of the suite `rolling` that upgrade: three machines with ledgers, built with the former versions. */
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { compileBook } from '../../runner/book/compile.ts';
+import { setInPlan } from '../../runner/plan/edit.ts';
 import { VERSIONS } from '../../runner/plan/versions.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { loadFormer } from '../../software/former.ts';
 import { asRoot } from '../book/as-root.ts';
 import { shortestWay } from '../book/shortest-way.ts';
 import { putIn } from '../upgraded/mine.ts';
+import { EXAMPLE, startWriter, verifyCommits } from './commits.ts';
 import { lacking, type TestCluster } from './trials.ts';
 
 const MACHINES = ['n1', 'n2', 'n3'];
@@ -22,6 +24,16 @@ export async function buildFormer(cluster: TestCluster): Promise<string[]> {
   await putIn(cluster.lab);
   await cluster.remember();
   return running(cluster, FORMER);
+}
+
+/** From here on, each trial also asks for the database's commits. */
+export async function startDatabase(cluster: TestCluster): Promise<string[]> {
+  await cluster.kfs('lab', 'applications');
+  setInPlan(cluster.lab.paths.plan, ['operators'], ['cloudnative-pg']);
+  await cluster.kfs('run', '--from', 'apps-cluster', '--to', 'apps-crane');
+  await cluster.steps('run', 'living-with-it/operators');
+  await startWriter(cluster.lab.paths, EXAMPLE, cluster.signal);
+  return cluster.changes();
 }
 
 export async function blockedUpgrade(cluster: TestCluster): Promise<string[]> {
@@ -123,5 +135,7 @@ async function running(cluster: TestCluster, versions: Record<string, string>): 
 async function nothingLost(cluster: TestCluster, name: string): Promise<string[]> {
   const wrong = await cluster.whenWell('run', 'drill-recovered', '--force');
   process.stdout.write(await cluster.program('pauses', name, cluster.lab.paths.sshConfig, ...MACHINES));
-  return wrong;
+  const commits = await verifyCommits(cluster.lab.paths, EXAMPLE, cluster.signal);
+  process.stdout.write(`${commits.summary}\n`);
+  return [...wrong, ...commits.wrong];
 }

@@ -15,6 +15,7 @@ const NAMED = {
     'e2e/living/backups.test.ts',
     'e2e/living/alerts.test.ts',
     'e2e/living/api-watch.test.ts',
+    'e2e/living/databases-status.test.ts',
     'e2e/living/pod-routes.test.ts',
     'e2e/living/workstation.test.ts',
     'e2e/living/restore-ready.test.ts',

@@ -12,7 +12,7 @@ for (const [index, letter] of [...'kMGTPE'].entries()) {
 }
 
 /** In thousandths, so that sums of processor shares stay exact. */
-const quantity = z
+export const quantity = z
   .string()
   .transform(text => {
     const [, number, unit = ''] = /^([\d.]+(?:[eE][+-]?\d+)?)([a-zA-Z]*)$/.exec(text) ?? [];

@@ -11,27 +11,51 @@ export const defaultKubeconfig = (paths: StatePaths, plan: Plan): string =>
   join(ofLab(plan) ? paths.lab : paths.root, 'kubeconfig');
 
 /** The file names the keys instead of containing them, so it holds no secret, and stays valid after a renewal. */
-export function renderKubeconfig(paths: StatePaths, { name, api }: Plan, server: string): string {
-  const inPki = (file: string): string => {
-    const path = join(paths.pki, file);
-    if (existsSync(path)) return path;
-    throw new KfsError('pki-refused', `${path} is missing`, {
-      next: 'follow the chapter "Certificate authorities", or restore your keys with `kfs pki restore`',
-    });
+export function renderKubeconfig(paths: StatePaths, plan: Plan, server: string): string {
+  const cluster = { server, 'certificate-authority': inPki(paths, CA) };
+  const keys = {
+    'client-certificate': inPki(paths, 'people/admin.crt'),
+    'client-key': inPki(paths, 'people/admin.key'),
   };
-  const user = `admin@${name}`;
-  const cluster = {
-    server,
-    'tls-server-name': api.name,
-    'certificate-authority': inPki('kubernetes/ca.crt'),
-  };
-  const keys = { 'client-certificate': inPki('people/admin.crt'), 'client-key': inPki('people/admin.key') };
+  return render(plan, cluster, 'admin', keys);
+}
+
+/** For another computer, so it refers to no file. */
+export function renderTokenKubeconfig(
+  paths: StatePaths,
+  plan: Plan,
+  server: string,
+  { account, namespace, token }: { account: string; namespace: string; token: string },
+): string {
+  const cluster = { server, 'certificate-authority-data': readFileSync(inPki(paths, CA), 'base64') };
+  return render(plan, cluster, account, { token }, namespace);
+}
+
+const CA = 'kubernetes/ca.crt';
+
+function inPki(paths: StatePaths, file: string): string {
+  const path = join(paths.pki, file);
+  if (existsSync(path)) return path;
+  throw new KfsError('pki-refused', `${path} is missing`, {
+    next: 'follow the chapter "Certificate authorities", or restore your keys with `kfs pki restore`',
+  });
+}
+
+/** The order of the keys is fixed, because an existing file is compared with this text. */
+function render(
+  { name, api }: Plan,
+  { server, ...trust }: { server: string },
+  login: string,
+  credentials: object,
+  namespace?: string,
+): string {
+  const user = `${login}@${name}`;
   return stringify({
     apiVersion: 'v1',
     kind: 'Config',
-    clusters: [{ name, cluster }],
-    users: [{ name: user, user: keys }],
-    contexts: [{ name: user, context: { cluster: name, user } }],
+    clusters: [{ name, cluster: { server, 'tls-server-name': api.name, ...trust } }],
+    users: [{ name: user, user: credentials }],
+    contexts: [{ name: user, context: { cluster: name, user, namespace } }],
     'current-context': user,
   });
 }

@@ -56,3 +56,16 @@ test('it overwrites nothing', () => {
   }
   assert.equal(readFileSync(file, 'utf8'), 'mine');
 });
+
+test("words that were meant for somebody else's file never give the administrator's", () => {
+  const mistakes: [string[], RegExp][] = [
+    [['--namespace', 'blog'], /add --for NAME/],
+    [['--for', 'first', 'last', '--namespace', 'blog'], /quote a name that has spaces/],
+    [['--for', '', '--namespace', 'blog'], /isn't a person's name/],
+  ];
+  for (const [words, message] of mistakes) {
+    const { status, stdout, stderr } = kubeconfig(...words);
+    assert.deepEqual([status, stdout], [2, '']);
+    assert.match(stderr, message);
+  }
+});

@@ -1,0 +1,102 @@
+/**
+ * Whoever may create pods in a namespace can use each of its ServiceAccounts, and read each of its Secrets. So a namespace
+ * can be shared only if these lead no further.
+ */
+import { z } from 'zod';
+import { KfsError } from '../../../base/errors.ts';
+import { METRICS_SITE } from '../../plan/metrics.ts';
+import type { Plan } from '../../plan/plan.ts';
+
+import { getAll, type Kubectl, named } from './kubectl.ts';
+
+const OF_THE_CLUSTER = /^(kube-.*|kfs-.*|.*-system|default|storage|front-door)$/;
+
+export const TOKEN_SECRET = 'kubernetes.io/service-account-token';
+
+const words = z.array(z.string()).default([]);
+const rule = z.object({ apiGroups: words, resources: words, verbs: words });
+const subject = z.object({ kind: z.string(), name: z.string(), namespace: z.string().optional() });
+
+/** A role, or a binding. */
+const rbacSchema = z.object({
+  kind: z.string(),
+  metadata: z.object({ name: z.string(), namespace: z.string().optional() }),
+  rules: z.array(rule).nullish(),
+  subjects: z.array(subject).default([]),
+  roleRef: z.object({ kind: z.string(), name: z.string() }).optional(),
+});
+export type Rbac = z.infer<typeof rbacSchema>;
+
+const labeled = z.object({
+  metadata: z.object({ name: z.string(), labels: z.record(z.string(), z.string()).default({}) }),
+});
+
+export function refuseOwnNamespace(plan: Plan, namespace: string): void {
+  if (OF_THE_CLUSTER.test(namespace) || (plan.metrics && namespace === METRICS_SITE))
+    refuse(namespace, 'it belongs to the cluster');
+}
+
+export async function refuseUnsafeNamespace(kubectl: Kubectl, namespace: string): Promise<void> {
+  const [found] = await getAll(kubectl, labeled, 'namespaces', named(namespace));
+  if (found?.metadata.labels['pod-security.kubernetes.io/enforce'] === 'privileged')
+    refuse(namespace, 'it allows privileged pods, which can take over a machine');
+  const kinds = 'roles,rolebindings,clusterroles,clusterrolebindings';
+  const wide = wideBinding(await getAll(kubectl, rbacSchema, kinds, '--all-namespaces'), namespace);
+  if (wide) refuse(namespace, wide);
+  const tokens = `--field-selector=type=${TOKEN_SECRET}`;
+  const [token] = (
+    await kubectl(['get', 'secrets', `--namespace=${namespace}`, tokens, '--output=name'])
+  ).split('\n');
+  if (token) refuse(namespace, `${token} holds a token that never expires`);
+}
+
+function refuse(namespace: string, reason: string): never {
+  throw new KfsError('refused', `the namespace ${namespace} can't be shared: ${reason}`, {
+    next: 'name another namespace. A new one is created for you',
+  });
+}
+
+/** Describes a binding that gives the namespace's pods more than the person may have. */
+export function wideBinding(objects: Rbac[], namespace: string): string | undefined {
+  for (const { kind, metadata, subjects, roleRef } of objects) {
+    if (!subjects.some(one => isOf(namespace, { namespace: metadata.namespace, ...one }))) continue;
+    const gives = `the ${kind} ${metadata.name} gives its pods`;
+    if (metadata.namespace !== namespace)
+      return `${gives} permissions in ${metadata.namespace ?? 'the whole cluster'}`;
+    const role = objects.find(
+      one =>
+        one.kind === roleRef?.kind &&
+        one.metadata.name === roleRef.name &&
+        (one.metadata.namespace ?? namespace) === namespace,
+    );
+    const limit = role?.rules?.map(changedLimit).find(Boolean);
+    if (limit) return `${gives} the permission to change ${limit}`;
+  }
+  return undefined;
+}
+
+function isOf(namespace: string, { kind, name, namespace: home }: z.infer<typeof subject>): boolean {
+  if (kind === 'ServiceAccount') return home === namespace;
+  return (
+    name === `system:serviceaccounts:${namespace}` || name.startsWith(`system:serviceaccount:${namespace}:`)
+  );
+}
+
+/** The objects that confine the person, each with its API group. */
+const LIMITS = {
+  resourcequotas: '',
+  limitranges: '',
+  namespaces: '',
+  roles: 'rbac.authorization.k8s.io',
+  rolebindings: 'rbac.authorization.k8s.io',
+  httproutes: 'gateway.networking.k8s.io',
+  grpcroutes: 'gateway.networking.k8s.io',
+};
+
+function changedLimit({ apiGroups, resources, verbs }: z.infer<typeof rule>): string | undefined {
+  if (verbs.every(verb => ['get', 'list', 'watch'].includes(verb))) return undefined;
+  const covers = (list: string[], word: string) => list.includes(word) || list.includes('*');
+  return Object.entries(LIMITS).find(
+    ([name, group]) => covers(apiGroups, group) && covers(resources, name),
+  )?.[0];
+}

@@ -1,18 +1,18 @@
-/** A reader who has imported the anchor into Chromium, and opens the lab's Miniflux through the port on loopback. */
+/** A reader who has imported the anchor into Chromium, and opens the lab's sites through the port on loopback. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { chromium, type Page } from 'playwright-core';
+import { type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import { openDoor } from '../../runner/lab/applications.ts';
 import { chromiumPath } from '../../runner/publish/pdf/chromium-path.ts';
 import type { StatePaths } from '../../runner/state.ts';
 
 /** Each visit has a new profile. Without `trusts`, it lacks the anchor. */
-export async function loggedIn<T>(
+export async function atSite<T>(
   paths: StatePaths,
+  { site, trusts = true, ...options }: { site: string; trusts?: boolean } & BrowserContextOptions,
   visit: (page: Page) => Promise<T>,
-  trusts = true,
 ): Promise<T> {
   const { door, domain } = await openDoor(paths);
   const home = mkdtempSync(join(tmpdir(), 'kfs-visitor-'));
@@ -23,17 +23,25 @@ export async function loggedIn<T>(
       args: [`--host-resolver-rules=MAP *.${domain} ${door}, MAP * ~NOTFOUND`, '--no-proxy-server'],
       env: { HOME: home, PATH: process.env.PATH ?? '' },
     });
-    const page = await browser.newPage({ baseURL: `https://news.${domain}` });
+    return await visit(await browser.newPage({ baseURL: `https://${site}.${domain}`, ...options }));
+  } finally {
+    rmSync(home, { recursive: true, force: true });
+  }
+}
+
+export const loggedIn = <T>(
+  paths: StatePaths,
+  visit: (page: Page) => Promise<T>,
+  trusts = true,
+): Promise<T> =>
+  atSite(paths, { site: 'news', trusts }, async page => {
     await page.goto('/');
     await page.fill('#form-username', 'admin');
     await page.fill('#form-password', readFileSync(join(paths.pki, 'news/admin'), 'utf8'));
     await page.click('form [type=submit]');
     await page.waitForURL('**/unread');
-    return await visit(page);
-  } finally {
-    rmSync(home, { recursive: true, force: true });
-  }
-}
+    return visit(page);
+  });
 
 async function importAnchor(home: string, anchor: string): Promise<void> {
   const store = join(home, '.pki/nssdb');

@@ -2,24 +2,63 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
+import { z } from 'zod';
 import { KfsError } from '../../base/errors.ts';
+import { readJson } from '../../base/json-file.ts';
+import { remoteOf, webAddress } from './remote.ts';
 
-const BOOK = join(import.meta.dirname, '..', '..', 'content', 'book.yaml');
+const CHECKOUT = join(import.meta.dirname, '..', '..');
 
-/** Without a slash at its end. Undefined if everything is to be built from source. */
-export function releasesAddress(env: NodeJS.ProcessEnv = process.env, book = BOOK): string | undefined {
+export interface Publisher {
+  /** The directory with the files, without a slash at its end. */
+  address: string;
+  /** Set for a repository's release, which has a list of digests for each build. */
+  repository?: string;
+  /** Its lists count where this checkout has no digests, because the checkout's code comes from there, too. */
+  isTrusted: boolean;
+}
+
+/** The tag of the release that has this edition's builds. */
+export function releaseTag(checkout = CHECKOUT): string {
+  const file = join(checkout, 'package.json');
+  return `builds-${readJson(file, z.object({ version: z.string() }), 'git restore package.json')?.version}`;
+}
+
+/** In the order in which they're asked. Empty if everything is to be built from source. */
+export function publishers(env: NodeJS.ProcessEnv = process.env, checkout = CHECKOUT): Publisher[] {
   const named = env.KFS_RELEASES?.trim();
-  const text = named || String(parseDocument(readFileSync(book, 'utf8')).get('releases') ?? '').trim();
-  if (text === '' || text.toLowerCase() === 'none') return undefined;
+  if (named) return directory(named, 'KFS_RELEASES');
+  const book = parseDocument(readFileSync(join(checkout, 'content', 'book.yaml'), 'utf8'));
+  const setting = (key: string) => String(book.get(key) ?? '').trim();
+  if (setting('releases')) return directory(setting('releases'), '`releases` in content/book.yaml');
+  // A fork has no releases of its own at first. Its `upstream` is somebody else's, so only pinned files come from there.
+  const found = [
+    ...release(checkout, remoteOf(checkout, 'origin'), true),
+    ...release(checkout, setting('repository'), true),
+    ...release(checkout, remoteOf(checkout, 'upstream'), false),
+  ];
+  return found.filter(({ address }, index) => found.findIndex(one => one.address === address) === index);
+}
+
+/** Whether there's any place to fetch from. It may still turn out to have nothing. */
+export const releasesAddress = (): string | undefined => publishers()[0]?.address;
+
+/** GitHub's layout, which Forgejo and Gitea share. */
+function release(checkout: string, remote: string | undefined, isOwn: boolean): Publisher[] {
+  const repository = remote && webAddress(remote);
+  if (!repository) return [];
+  const isSecure = /^(https:|http:\/\/127\.0\.0\.1[:/])/.test(repository);
+  const address = `${repository}/releases/download/${releaseTag(checkout)}`;
+  return [{ address, repository, isTrusted: isOwn && isSecure }];
+}
+
+function directory(text: string, source: string): Publisher[] {
+  if (text.toLowerCase() === 'none') return [];
   const url = URL.parse(text);
   if (url && /^https?:$/.test(url.protocol) && url.href === url.origin + url.pathname)
-    return url.href.replace(/\/+$/, '');
+    return [{ address: url.href.replace(/\/+$/, ''), isTrusted: false }];
   // The value isn't repeated, because it may contain a password.
-  throw new KfsError(
-    'usage',
-    `${named ? 'KFS_RELEASES' : '`releases` in content/book.yaml'} isn't the address of a directory`,
-    {
-      next: 'write it like https://example.org/book/releases, without a password, ? or #, or write none to build from source',
-    },
-  );
+  throw new KfsError('usage', `${source} isn't the address of a directory`, {
+    next: 'write it like https://example.org/book/releases, without a password, ? or #, or write none to build from source',
+  });
 }

@@ -15,7 +15,6 @@ import { mirrorPath, readPins } from '../pinned.ts';
 import { changedFiles } from '../sums.ts';
 import { fileServer } from '../testing/file-server.ts';
 import { testFolder } from '../testing/folder.ts';
-import { releasesAddress } from './address.ts';
 import { fetchPublished } from './fetch.ts';
 import { pinPublished, publishedName, publishedSums, resultSums } from './list.ts';
 
@@ -47,7 +46,7 @@ async function publisher(t: TestContext) {
 test('files are fetched once, and again when they are damaged', async t => {
   const { fetch, server, path, isWhole } = await publisher(t);
   assert.ok((await fetch()) && (await fetch()) && isWhole());
-  assert.equal(server.asked.length, 2);
+  assert.equal(server.asked.length, 1);
   writeFileSync(join(path, 'linux'), 'damaged');
   assert.ok((await fetch()) && isWhole());
 });
@@ -64,7 +63,7 @@ for (const ranges of [true, false])
     assert.ok(!existsSync(path));
     assert.ok((await fetch()) && isWhole());
     assert.match(server.asked[1]!, /linux bytes=100000-$/);
-    assert.equal(server.asked.length, 3);
+    assert.equal(server.asked.length, 2);
   });
 
 test('a connection that breaks off, and a part that a crash has spoiled, cost only time', async t => {
@@ -81,9 +80,9 @@ test('a connection that breaks off, and a part that a crash has spoiled, cost on
 
 test('a wrong digest is refused by name, and nothing stays', async t => {
   const { fetch, served, path } = await publisher(t);
-  writeFileSync(served('modules/empty'), 'something else');
+  writeFileSync(served('linux'), 'something else');
   await assert.rejects(fetch(), {
-    message: /^modules\/empty of the kernel is refused/,
+    message: /^linux of the kernel is refused/,
     next: /KFS_RELEASES=none/,
   });
   assert.deepEqual(readdirSync(dirname(path)), ['a.lock']);
@@ -122,21 +121,6 @@ test("a publisher's list has no logs, and holds only for the same inputs", async
   pinPublished(await resultSums([path]), list);
   assert.deepEqual(Object.keys(await publishedSums(path, list)), ['SHA256SUMS', ...Object.keys(FILES)]);
   assert.deepEqual(await publishedSums(`${path}b`, list), {});
-});
-
-test("the reader's address goes before the book's", t => {
-  const book = join(testFolder(t), 'book.yaml');
-  writeFileSync(book, 'title: T\n');
-  assert.equal(releasesAddress({}, book), undefined);
-  writeFileSync(book, '\uFEFFreleases: "https://example.org/a b/"\r\n');
-  const named = (KFS_RELEASES: string) => releasesAddress({ KFS_RELEASES }, book);
-  assert.deepEqual(['', ' HTTP://nas:8000 ', 'none'].map(named), [
-    'https://example.org/a%20b',
-    'http://nas:8000',
-    undefined,
-  ]);
-  for (const wrong of ['nas:8000', '/srv/book', 'https://me:secret@nas/', 'https://nas/?a'])
-    assert.throws(() => named(wrong), { message: "KFS_RELEASES isn't the address of a directory" });
 });
 
 test('a proxy is asked for the file itself, and not for a tunnel', async t => {

@@ -12,6 +12,10 @@ export interface BuildOptions {
   book: string;
   /** Path under which the site will be served: `/`, `/book/`. */
   base: string;
+  /** The site's public address, in place of `site` in book.yaml. */
+  site?: string | undefined;
+  /** In place of `repository` in book.yaml. */
+  repository?: string | undefined;
   /** Folder to write; replaced in one move when the build has succeeded. */
   out: string;
   /** Called with what Astro prints, as it prints it; default: nowhere. */
@@ -72,7 +76,7 @@ async function refuseForeign(out: string): Promise<void> {
 }
 
 async function runAstro(
-  { book, base, out, log, print, downloads, signal }: BuildOptions,
+  { book, base, site, repository, out, log, print, downloads, signal }: BuildOptions,
   cache: string,
 ): Promise<void> {
   // A start that finds the site in the cache doesn't need execa.
@@ -86,6 +90,8 @@ async function runAstro(
       KFS_SITE_OUT: out,
       KFS_SITE_CACHE: cache,
       KFS_SITE_DOWNLOADS: JSON.stringify(downloads ?? {}),
+      KFS_SITE_ADDRESS: site,
+      KFS_SITE_REPOSITORY: repository,
       ...(print && { KFS_SITE_PRINT: '1' }),
     },
     stdin: 'ignore',

@@ -34,8 +34,9 @@ export async function publishSite({ pdf: named, ...options }: PublishOptions): P
   }
   const folder = await mkdtemp(join(tmpdir(), 'kfs-publish-'));
   try {
+    const repository = options.repository ?? (await readOutline(options.book)).outline.repository;
     // The archive has this book. Readers of another one would get the wrong steps.
-    if (resolve(options.book) === CHECKOUT && !(await readOutline(options.book)).outline.repository) {
+    if (resolve(options.book) === CHECKOUT && !repository) {
       const file = `${name}.tar.gz`;
       const archive = join(folder, file);
       const { locked } = await packProject(CHECKOUT, name, archive);

@@ -24,6 +24,8 @@ export interface PrintOptions {
   paper: string;
   /** The file to write, replaced in one move when the book is printed; default: by the book's title. */
   file?: string | undefined;
+  /** In place of `repository` in book.yaml. */
+  repository?: string | undefined;
   /** Ends the work; the file that was there stays. */
   signal: AbortSignal;
   /** Called with what is being done. */
@@ -32,14 +34,14 @@ export interface PrintOptions {
 
 /** Returns the file and how many pages it has. */
 export async function printBook(options: PrintOptions): Promise<{ out: string; pages: number }> {
-  const { book, paper, signal, say } = options;
+  const { book, paper, repository, signal, say } = options;
   const out = await targetFile(book, options.file);
   await ensurePrinter(say);
   const folder = await mkdtemp(join(tmpdir(), 'kfs-pdf-'));
   try {
     const site = join(folder, 'site');
     say('building the pages');
-    await buildSite({ book, base: '/', out: site, print: true, signal });
+    await buildSite({ book, base: '/', repository, out: site, print: true, signal });
     const draft = join(folder, 'draft.pdf');
     await mkdir(dirname(out), { recursive: true });
     await using server = await serve(site);

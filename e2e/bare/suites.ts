@@ -4,6 +4,7 @@ import { oneTest, sumOf, untilFailure } from '../book/book-run.ts';
 import { holds } from '../book/trial.ts';
 import { CHROMIUM, MMDEBSTRAP, SUDO } from '../harness/packages.ts';
 import { failure, type Outcome, type Suite, type SuiteContext } from '../harness/suite.ts';
+import { EDITIONS, whyAbsent } from '../upgraded/edition.ts';
 import { type Publisher, publish } from './publisher.ts';
 import { clickToEtcd, proveStep, type Reader, reading } from './reader.ts';
 import { BareSystem, type Kind } from './system.ts';
@@ -27,12 +28,15 @@ const ROWS: Record<Kind, Row> = {
           'sudo apt-get install -y --no-install-recommends openssh-client uidmap',
         ]);
       }),
-    'npm run build heals a checkout that an earlier edition has left stuck': () =>
-      system.run(`git switch --quiet --detach 8afd7c4
+    'npm run build heals a checkout that an earlier edition has left stuck': async () => {
+      const third = EDITIONS.find(({ name }) => name === 'third-edition')!;
+      assert.ifError(whyAbsent(third));
+      await system.run(`git switch --quiet --detach ${third.commit}
         ./kfs --version 2>&1 | grep 'needs Node 24'
         git switch --quiet --detach @{-1}
         npm run build
-        grep --quiet first-step dist/before/how-to-read/index.html`),
+        grep --quiet first-step dist/before/how-to-read/index.html`);
+    },
     'the packed project serves the book': () =>
       reading(
         system,

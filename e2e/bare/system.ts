@@ -25,6 +25,7 @@ export class BareSystem {
   readonly #root = join(this.#folder, 'root');
   readonly #kind: Kind;
   readonly #context: SuiteContext;
+  #isPublished = false;
 
   constructor(kind: Kind, context: SuiteContext) {
     this.#kind = kind;
@@ -33,6 +34,7 @@ export class BareSystem {
 
   /** The reader clones the last commit of `checkout`. */
   async make(checkout = CHECKOUT): Promise<void> {
+    this.#isPublished = checkout !== CHECKOUT;
     const { archive, options } = await debianMirror();
     const words = [
       this.#root,
@@ -53,6 +55,8 @@ export class BareSystem {
     const env = Object.entries(process.env).flatMap(([name, value]) =>
       NETWORK.test(name) ? [`${name}=${value}`] : [],
     );
+    // The book may name its repository, and no test contacts a forge.
+    if (!this.#isPublished) env.push('KFS_RELEASES=none');
     if (process.env.NODE_EXTRA_CA_CERTS) env.push('NODE_EXTRA_CA_CERTS=/etc/ssl/certs/ca-certificates.crt');
     const enter = ['bash', join(import.meta.dirname, 'enter.sh'), this.#root, `exec 2>&1; ${script}`, ...env];
     const child = execa(

@@ -5,8 +5,9 @@ import { execaSync } from 'execa';
 import { CHECKOUT } from '../../runner/state.ts';
 
 export interface Edition {
-  /** Of its suite. */
+  /** Of its suite, and of the tag that a shallow clone fetches. CHANGELOG.md lists the editions. */
   name: string;
+  /** In full, because git fetches no abbreviated one. */
   commit: string;
   minutes: number;
   /** The size of the system disks, in GiB. */
@@ -19,14 +20,32 @@ export interface Edition {
 
 export const EDITIONS: Edition[] = [
   // Its backups, alerts, and routes borrowed the certificates of other components.
-  { name: 'fourth-edition', commit: '83e76ba', minutes: 40, disk: '32', machines: 1 },
-  { name: 'third-edition', commit: '8afd7c4', minutes: 40, disk: '32', machines: 1 },
+  {
+    name: 'edition-1.0.0',
+    commit: '83e76ba011648fff55e9805dc563b36e4c1c0184',
+    minutes: 40,
+    disk: '32',
+    machines: 1,
+  },
+  {
+    name: 'third-edition',
+    commit: '8afd7c4b1c2d045fd012f43d2f02d2f63148c140',
+    minutes: 40,
+    disk: '32',
+    machines: 1,
+  },
   // On several machines, it shortened the timeouts of Ceph and Kubernetes, and mounted a volume with a script.
-  { name: 'second-edition', commit: 'caddd5e', minutes: 130, disk: '32', machines: 3 },
+  {
+    name: 'second-edition',
+    commit: 'caddd5e2eccbfc827ef86135ed6a414ffdcf361b',
+    minutes: 130,
+    disk: '32',
+    machines: 3,
+  },
   // It made no partitions for the monitor and a second system, and on a disk of this size today's installer doesn't either.
   {
     name: 'first-edition',
-    commit: 'f44f03d',
+    commit: 'f44f03d01b7737197b1e286ff8a54b4aee172d64',
     minutes: 45,
     disk: '20',
     machines: 1,
@@ -34,9 +53,16 @@ export const EDITIONS: Edition[] = [
   },
 ];
 
-/** Whether the history reaches back to it. */
-export const isHere = ({ commit }: Edition): boolean =>
-  !execaSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: CHECKOUT, reject: false }).failed;
+/** Undefined if the checkout has this edition. Otherwise it says what to fetch, because no test contacts a forge. */
+export function whyAbsent({ name, commit }: Edition, checkout = CHECKOUT): string | undefined {
+  const git = (...args: string[]) => execaSync('git', args, { cwd: checkout, reject: false });
+  if (!git('cat-file', '-e', `${commit}^{commit}`).failed) return undefined;
+  // In a complete clone, --depth would cut the history off. The tag keeps the commit, also for a clone of this checkout.
+  const isShallow = git('rev-parse', '--is-shallow-repository').stdout === 'true';
+  const from = isShallow ? '--depth=1 origin' : 'REPOSITORY';
+  const needs = isShallow ? 'this shallow clone lacks' : "this checkout's history lacks";
+  return `${needs} ${name}. Get it with: git fetch ${from} ${commit}:refs/tags/${name}`;
+}
 
 export function unpack({ commit, adapt }: Edition, folder: string): void {
   const archive = execaSync('git', ['archive', commit], { cwd: CHECKOUT, encoding: 'buffer' });

@@ -1,4 +1,4 @@
-/** The volume of the pod `single`, which `caddd5e` mounts with its FlexVolume script. */
+/** The volume of the pod `single`, which the second edition mounts with its FlexVolume script. */
 import { asRoot } from '../book/as-root.ts';
 import type { BookLab } from '../book/book-lab.ts';
 

@@ -10,7 +10,7 @@ import { shortestWay } from '../book/shortest-way.ts';
 import { failure, type Suite } from '../harness/suite.ts';
 import { lacking, succeeded, type TestCluster, type Trials, tryInOrder } from '../living/trials.ts';
 import { cacheIsFreed } from './cache.ts';
-import { EDITIONS, type Edition, isHere, unpack } from './edition.ts';
+import { EDITIONS, type Edition, unpack, whyAbsent } from './edition.ts';
 import { putIn, storeImage } from './mine.ts';
 import { followsToNewNode, writeToScriptVolume } from './script-volume.ts';
 
@@ -29,14 +29,13 @@ export const EDITION_SUITES: Suite[] = EDITIONS.map(edition => ({
   name: edition.name,
   scope: 'full',
   minutes: edition.minutes,
-  about: `a cluster of ${edition.commit} keeps its data through kfs upgrade`,
-  matches: filter => edition.commit.includes(filter),
-  run: async context =>
-    isHere(edition)
-      ? inBookLab('upgraded', lab => tryInOrder(trialsOf(edition, context.full), lab, context))(context)
-      : failure(
-          `didn't run: this checkout lacks the commit ${edition.commit} (get it with: git fetch --unshallow)`,
-        ),
+  about: `a cluster of ${edition.commit.slice(0, 7)} keeps its data through kfs upgrade`,
+  matches: filter => edition.commit.startsWith(filter),
+  async run(context) {
+    const absent = whyAbsent(edition);
+    if (absent) return failure(`didn't run: ${absent}`);
+    return inBookLab('upgraded', lab => tryInOrder(trialsOf(edition, context.full), lab, context))(context);
+  },
 }));
 
 function trialsOf(edition: Edition, full = false): Trials {

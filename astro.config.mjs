@@ -30,13 +30,14 @@ import { readTimes } from './components/site/times.ts';
 import { troublesIn } from './components/site/troubles.ts';
 import { placeOf, writtenFiles } from './components/site/written-files.ts';
 import { readBook } from './runner/book/compile.ts';
+import { repositoryOf } from './runner/book/repository.ts';
 import { readBenchmark } from './runner/cis/controls.ts';
 import { planJsonSchema } from './runner/plan/schema.ts';
 import { requirementsOf } from './runner/publish/release/requirements.ts';
 
 const site = siteSettings();
 const read = await readBook(site.book);
-const outline = shownOutline(read);
+const outline = { ...shownOutline(read), ...(site.address && { site: site.address }) };
 const glossary = glossaryOf(site);
 const shown = {
   outline,
@@ -51,7 +52,7 @@ const shown = {
   times: readTimes(site.book, read.manifest),
   requirements: requirementsOf(site.book),
   benchmark: readBenchmark(site.book),
-  repository: read.outline.repository,
+  repository: repositoryOf(site.repository) ?? read.outline.repository,
   sources: Object.fromEntries(read.chapters.map(({ page }) => [page.slug, page.file])),
   downloads: site.downloads,
   commands: await commandsFor(

@@ -6,7 +6,7 @@ title: Kubernetes From Scratch
 # repository: https://HOST/OWNER/NAME
 # The address of the published site. Most services show the picture of a shared link only if it's set.
 # site: https://HOST/PATH
-# Where `kfs build --with-software` has published the built software. Without it, readers build from source.
+# Where `kfs build --with-software` has published the built software. Without it, a clone asks its origin's release.
 # releases: https://HOST/PATH/releases
 # The steps that commands run: `kfs install` for a new machine's config, and `kfs plan remove`.
 # After the step `examples`, the runner skips all steps that are marked `example`.

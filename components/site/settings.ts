@@ -20,6 +20,9 @@ export interface SiteSettings {
   /** The site is built to be printed, and has the page that holds the whole book. */
   print: boolean;
   downloads: Downloads;
+  /** In place of `repository` and `site` in book.yaml. */
+  repository?: string;
+  address?: string;
 }
 
 /** `/book` and `book/` become `/book/`; nothing becomes `/`. */
@@ -42,6 +45,8 @@ export function siteSettings(env: NodeJS.ProcessEnv = process.env): SiteSettings
     cache: resolve(root, env.KFS_SITE_CACHE ?? join('node_modules', '.cache', 'kfs-site', 'dev')),
     print: env.KFS_SITE_PRINT === '1',
     downloads: JSON.parse(env.KFS_SITE_DOWNLOADS ?? '{}') as Downloads,
+    repository: env.KFS_SITE_REPOSITORY,
+    address: env.KFS_SITE_ADDRESS,
   };
 }
 

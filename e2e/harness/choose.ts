@@ -14,7 +14,7 @@ const FORMER = new Map([
   ['headless', ['first-pages', 'lab-book']],
   ['machines', ['three', 'databases']],
   ['killed', ['slow']],
-  ['upgraded', ['first-edition', 'second-edition', 'third-edition', 'fourth-edition']],
+  ['upgraded', ['first-edition', 'second-edition', 'third-edition', 'edition-1.0.0']],
 ]);
 
 /** The suites that are named and those of the scopes; without either, the quick ones. `only` narrows the choice. */

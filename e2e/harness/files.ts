@@ -34,6 +34,7 @@ const NAMED = {
     'runner/publish/pdf/print.test.ts',
     'runner/cli/commands/build.test.ts',
   ],
+  published: ['e2e/published/builds.test.ts', 'e2e/published/pages.test.ts'],
   installed: ['e2e/installed.test.ts'],
   slow: [
     'software/reproducible.test.ts',
@@ -54,6 +55,7 @@ const LONGER_IN_FULL = [
   'components/site/static-site.test.ts',
   'runner/run/attempt/killed.test.ts',
   'lab/qemu.test.ts',
+  'e2e/published/upstream.test.ts',
 ];
 
 const others = testFiles([

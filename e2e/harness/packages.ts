@@ -19,6 +19,7 @@ export const PYFLAKES = named(
   'kfs lint checks the Python scripts inside steps with it',
 );
 export const GO = named('golang-go', 'go', "asks Go's verifier about our certificates");
+export const GH = named('gh', 'gh', 'uploads a release to a stand-in for GitHub');
 export const MMDEBSTRAP = named('mmdebstrap', 'mmdebstrap', 'makes bare systems');
 export const SUDO = named('sudo', 'sudo', 'a step that is stopped may have used it');
 

@@ -32,6 +32,8 @@ export async function runSuites(
   options: RunOptions,
   signal: AbortSignal,
 ): Promise<SuiteResult[]> {
+  // A clone would otherwise fetch builds from its forge, and the tests are about this checkout's own.
+  process.env.KFS_RELEASES ||= 'none';
   const deadline = Date.now() + (options.within ?? Infinity) * 60_000;
   // A suite that runs beside others was started by a process that has done this.
   if (!process.send) await installNeeds(suites);

@@ -26,6 +26,7 @@ import { browserSuite } from './browser.ts';
 import { FILES } from './files.ts';
 import {
   CHROMIUM,
+  GH,
   GO,
   NAMESPACES,
   POPPLER,
@@ -128,6 +129,15 @@ export const SUITES: Suite[] = [
   unitSuite(
     { name: 'site', scope: 'lab', about: 'the static site and the PDF', needs: [CHROMIUM, POPPLER] },
     FILES.site,
+  ),
+  unitSuite(
+    {
+      name: 'published',
+      scope: 'lab',
+      about: "the workflows' commands, against stand-ins for GitHub's Pages and releases",
+      needs: [CHROMIUM, POPPLER, GH],
+    },
+    FILES.published,
   ),
   unitSuite(
     { name: 'lab', scope: 'lab', minutes: 8, about: 'the lab: network, machines, power, save and restore' },

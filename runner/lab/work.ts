@@ -11,7 +11,7 @@ import { probe } from '../../lab/probe.ts';
 import { type Backend, DEFAULTS, proposePlan, readPlan } from '../../lab/spec.ts';
 import { ensureBuilder } from '../../software/builder/builder.ts';
 import { ensureImage } from '../../software/os-image/build.ts';
-import { releasesAddress } from '../../software/published/address.ts';
+import { publishers } from '../../software/published/address.ts';
 import { handedOverSince } from '../journal/handover.ts';
 import { loadPlanIfAny } from '../plan/load.ts';
 import type { Plan } from '../plan/plan.ts';
@@ -95,7 +95,7 @@ async function lookAtHost({ begin, report, signal }: LabTry): Promise<LabOutcome
 
 async function makeParts(backend: Backend, { begin, report, signal }: LabTry): Promise<void> {
   begin('builder');
-  if (!releasesAddress()) await ensureBuilder(report, signal);
+  if (publishers().length === 0) await ensureBuilder(report, signal);
   begin('kernel');
   await engineOf(backend, [], report, signal);
   begin('image');

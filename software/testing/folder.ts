@@ -4,11 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 
-/** `XDG_CACHE_HOME` points below the folder until the test ends, so that nothing of the user's cache is touched. */
+/**
+ * `XDG_CACHE_HOME` points below the folder until the test ends, so that nothing of the user's cache is touched. The empty
+ * cache isn't filled from the checkout's forge.
+ */
 export function testFolder(t: TestContext): string {
   const folder = mkdtempSync(join(tmpdir(), 'kfs-software-'));
   const before = process.env.XDG_CACHE_HOME;
   process.env.XDG_CACHE_HOME = join(folder, 'cache');
+  process.env.KFS_RELEASES = 'none';
   t.after(() => {
     if (before === undefined) delete process.env.XDG_CACHE_HOME;
     else process.env.XDG_CACHE_HOME = before;

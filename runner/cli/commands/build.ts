@@ -1,6 +1,7 @@
 /** `kfs build`: the book as a static site, for any base path, readable with no runner behind it; or as a PDF. */
 import { join, resolve } from 'node:path';
-import { type Command, Option } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { repositoryOf } from '../../book/repository.ts';
 import type { BuildOptions } from '../../publish/build-site.ts';
 import { CHECKOUT, INSTALLED } from '../../state.ts';
 import { globals, paint } from '../context.ts';
@@ -9,6 +10,8 @@ import { progressLine } from '../terminal/progress.ts';
 
 interface Flags {
   base: string;
+  site?: string;
+  repository?: string;
   out: string;
   pdf?: string | true;
   withPdf?: string;
@@ -23,6 +26,16 @@ export function register(cli: Command): void {
     .summary('write the book as a static site or a PDF')
     .description('write the book as a static site, which any file server can serve, or as a PDF')
     .option('--base <path>', 'path under which the site will be served, for example /book/', '/')
+    .addOption(
+      new Option('--site <url>', "the site's full address, whose path replaces --base")
+        .argParser(siteAddress)
+        .conflicts('base'),
+    )
+    .option(
+      '--repository <url>',
+      'where readers clone the book (default: as in content/book.yaml)',
+      cloneAddress,
+    )
     .option(
       '--out <folder>',
       'folder for the site; replaces a site that is already there',
@@ -37,7 +50,7 @@ export function register(cli: Command): void {
       new Option(
         '--pdf [file]',
         "write a PDF instead of the site (default: named after the book's title, in the current directory)",
-      ).conflicts(['base', 'out', 'withPdf', 'withSoftware']),
+      ).conflicts(['base', 'site', 'out', 'withPdf', 'withSoftware']),
     )
     .addOption(new Option('--paper <size>', 'paper size of the PDF').choices(['a4', 'letter']).default('a4'))
     .option('--quiet', 'print only errors', false)
@@ -53,11 +66,23 @@ export function register(cli: Command): void {
     });
 }
 
+function siteAddress(text: string): string {
+  if (/^https?:\/\/[^\s@?#]+$/.test(text) && URL.canParse(text)) return text;
+  throw new InvalidArgumentError('Write a public address: https://HOST/PATH.');
+}
+
+function cloneAddress(text: string): string {
+  if (repositoryOf(text)) return text;
+  throw new InvalidArgumentError(
+    'Write a public address: https://HOST/OWNER/NAME, with #BRANCH unless that is main.',
+  );
+}
+
 const HELP = `
 The site is complete without a runner: readers can copy the steps from it. To
 run the steps from the page, they use kfs start. The site tells them how to
-clone the project if content/book.yaml names its repository. Otherwise, it offers
-the project as an archive.
+clone the project if --repository or content/book.yaml names its repository.
+Otherwise, it offers the project as an archive.
 
 A PDF takes a few minutes. It needs the Debian packages chromium and
 poppler-utils. kfs installs them if that needs no password.
@@ -71,22 +96,23 @@ poppler-utils. kfs installs them if that needs no password.
 /** What was written, as `--json` tells it. */
 async function write(
   book: string,
-  { base, out, pdf, withPdf, withSoftware, paper }: Flags,
+  { site, repository, out, pdf, withPdf, withSoftware, paper, ...flags }: Flags,
   signal: AbortSignal,
   log: BuildOptions['log'],
 ): Promise<{ out: string; base?: string; pages?: number }> {
   if (pdf) {
     const { printBook } = await import('../../publish/pdf/print.ts');
     const file = pdf === true ? undefined : pdf;
-    return printBook({ book, paper, file, signal, say: text => log?.(`${text}\n`) });
+    return printBook({ book, paper, repository, file, signal, say: text => log?.(`${text}\n`) });
   }
   const { publishSite } = await import('../../publish/publish-site.ts');
+  const base = site ? new URL(site).pathname : flags.base;
   let files: Record<string, string> = {};
   if (withSoftware) {
     const { prepareReleases } = await import('../../publish/releases.ts');
     files = await prepareReleases(log ? progressLine() : () => {}, signal);
   }
-  await publishSite({ book, base, out, pdf: withPdf, files, signal, log });
+  await publishSite({ book, base, site, repository, out, pdf: withPdf, files, signal, log });
   if (withSoftware)
     log?.(
       "commit content/published.SHA256SUMS, and set `releases` in content/book.yaml to the URL of the site's directory releases\n",

@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import { registerBuild } from './software/build.ts';
 import { registerMirror } from './software/mirror.ts';
 import { registerNews } from './software/news.ts';
+import { registerPack } from './software/pack.ts';
 import { registerTools } from './software/tools.ts';
 
 export function register(cli: Command): void {
@@ -12,6 +13,7 @@ export function register(cli: Command): void {
     .description("build the cluster's binaries from source, and verify them");
   registerBuild(software);
   registerNews(software);
+  registerPack(software);
   registerTools(software);
   registerMirror(cli);
 }

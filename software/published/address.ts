@@ -40,9 +40,6 @@ export function publishers(env: NodeJS.ProcessEnv = process.env, checkout = CHEC
   return found.filter(({ address }, index) => found.findIndex(one => one.address === address) === index);
 }
 
-/** Whether there's any place to fetch from. It may still turn out to have nothing. */
-export const releasesAddress = (): string | undefined => publishers()[0]?.address;
-
 /** GitHub's layout, which Forgejo and Gitea share. */
 function release(checkout: string, remote: string | undefined, isOwn: boolean): Publisher[] {
   const repository = remote && webAddress(remote);

@@ -3,7 +3,7 @@
  * last commit, whose origin is there, fetches them. The builds are those that the suite `lab-build` has left in the cache.
  */
 import assert from 'node:assert/strict';
-import { existsSync, globSync, readFileSync, symlinkSync } from 'node:fs';
+import { copyFileSync, existsSync, globSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
@@ -25,6 +25,8 @@ test('a push publishes the builds, and a fresh clone fetches them with no settin
   for (const clone of [runner, reader]) {
     await execa('git', ['clone', '--quiet', CHECKOUT, clone]);
     await execa('git', ['-C', clone, 'remote', 'set-url', 'origin', `${forge.repository}.git`]);
+    // With another lock file, kfs would install its packages again, into this checkout's folder.
+    copyFileSync(join(CHECKOUT, 'package-lock.json'), join(clone, 'package-lock.json'));
     symlinkSync(join(CHECKOUT, 'node_modules'), join(clone, 'node_modules'));
   }
   const job = (name: string, env: Record<string, string>) =>

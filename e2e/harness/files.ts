@@ -46,6 +46,8 @@ const NAMED = {
     'e2e/living/move-claim.test.ts',
     'e2e/living/spare-root.test.ts',
     'e2e/living/front-door.test.ts',
+    'e2e/living/route-policy.test.ts',
+    'e2e/living/acme.test.ts',
   ],
   network: ['lab/pxe.test.ts', 'lab/welcome.test.ts'],
 };

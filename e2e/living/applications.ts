@@ -8,6 +8,7 @@ import { inBookLab } from '../book/book-lab.ts';
 import { joinWithRunner } from '../book/power-on.ts';
 import { CERTUTIL, CHROMIUM } from '../harness/packages.ts';
 import type { Suite } from '../harness/suite.ts';
+import { browserVerifies, credentialsStayHidden, failedRenewalAlertsOnce } from './public-certificates.ts';
 import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts';
 import { addCategory, categories, loggedIn } from './visitor.ts';
 
@@ -25,6 +26,8 @@ const TRIALS: Trials = {
   'the category outlives the drills': runDrills,
   'a new site takes a line in the plan, a route, and one run': addSite,
   "a machine reports the end of the sites' certificate, and the door serves the renewed one": renew,
+  'the cluster gets a public domain, and Chromium verifies its certificate': addPublicDomain,
+  'a failed renewal raises one alert, and no log has the credentials': failRenewal,
   'Traefik passes the conformance tests for HTTP': conform,
 };
 
@@ -104,6 +107,23 @@ async function renew(cluster: TestCluster): Promise<string[]> {
 async function servedFingerprint(cluster: TestCluster): Promise<string> {
   const told = await cluster.program('visit', 'front-door', '--write-out', '%{certs}');
   return new X509Certificate(told.slice(told.indexOf('-----BEGIN'))).fingerprint256;
+}
+
+async function addPublicDomain(cluster: TestCluster): Promise<string[]> {
+  await cluster.kfs('lab', 'acme');
+  await cluster.kfs('run', '--stale');
+  await cluster.steps('run', 'living-with-it/public-certificates', '--prove');
+  return browserVerifies(cluster.lab.paths);
+}
+
+async function failRenewal(cluster: TestCluster): Promise<string[]> {
+  const { lab, signal } = cluster;
+  await cluster.kfs('lab', 'alerts');
+  await cluster.kfs('run', '--from', 'alerts-access', '--to', 'alerts-timer');
+  return [
+    ...(await failedRenewalAlertsOnce(lab.paths, signal)),
+    ...(await credentialsStayHidden(lab.paths, signal)),
+  ];
 }
 
 async function conform(cluster: TestCluster): Promise<string[]> {

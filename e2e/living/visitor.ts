@@ -8,16 +8,25 @@ import { openDoor } from '../../runner/lab/applications.ts';
 import { chromiumPath } from '../../runner/publish/pdf/chromium-path.ts';
 import type { StatePaths } from '../../runner/state.ts';
 
-/** Each visit has a new profile. Without `trusts`, it lacks the anchor. */
+interface Site extends BrowserContextOptions {
+  site: string;
+  /** Without it, the profile lacks the anchor. */
+  trusts?: boolean;
+  /** Another domain than the cluster's, with the PEM file of its roots among the keys. */
+  zone?: { domain: string; roots: string };
+}
+
+/** Each visit has a new profile. */
 export async function atSite<T>(
   paths: StatePaths,
-  { site, trusts = true, ...options }: { site: string; trusts?: boolean } & BrowserContextOptions,
+  { site, trusts = true, zone, ...options }: Site,
   visit: (page: Page) => Promise<T>,
 ): Promise<T> {
-  const { door, domain } = await openDoor(paths);
+  const { door, domain: own } = await openDoor(paths);
+  const { domain, roots } = zone ?? { domain: own, roots: 'services/anchor.crt' };
   const home = mkdtempSync(join(tmpdir(), 'kfs-visitor-'));
   try {
-    if (trusts) await importAnchor(home, join(paths.pki, 'services/anchor.crt'));
+    if (trusts) await importRoots(home, join(paths.pki, roots));
     await using browser = await chromium.launch({
       executablePath: chromiumPath(),
       args: [`--host-resolver-rules=MAP *.${domain} ${door}, MAP * ~NOTFOUND`, '--no-proxy-server'],
@@ -43,11 +52,16 @@ export const loggedIn = <T>(
     return visit(page);
   });
 
-async function importAnchor(home: string, anchor: string): Promise<void> {
+async function importRoots(home: string, file: string): Promise<void> {
   const store = join(home, '.pki/nssdb');
   mkdirSync(store, { recursive: true });
   await execa('certutil', ['-d', `sql:${store}`, '-N', '--empty-password']);
-  await execa('certutil', ['-d', `sql:${store}`, '-A', '-t', 'C,,', '-n', 'home', '-i', anchor]);
+  for (const [index, input] of readFileSync(file, 'utf8')
+    .split(/(?=-----BEGIN)/)
+    .entries())
+    await execa('certutil', ['-d', `sql:${store}`, '-A', '-a', '-t', 'C,,', '-n', `root-${index}`], {
+      input,
+    });
 }
 
 export async function addCategory(page: Page, title: string): Promise<void> {

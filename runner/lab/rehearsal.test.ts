@@ -20,13 +20,14 @@ api: { address: 10.9.0.10 }
 ssh: { key: my-key, config: my-jump-host }
 backup: { target: 'sftp:me@nas.example.org:/backups' }
 alerts: { server: 'https://ntfy.example.org/home' }
+applications: { door: 10.9.0.200, addresses: 10.9.0.201-10.9.0.219, public: { domain: my-domain.net, provider: desec } }
 machines:
 ${[1, 2, 3].map(machine).join('')}`;
 
 const KEPT = ['pki/kubernetes/ca.key', 'pki/restic/passphrase'];
 const SECRETS = [
   ...['ssh/id_ed25519', 'ssh/known_hosts', 'pki/machines/m1/ssh/ssh_host_ed25519_key', 'pki/alerts/login'],
-  ...['pki/restic/login', 'pki/restic/id_ed25519'],
+  ...['pki/restic/login', 'pki/restic/id_ed25519', 'pki/acme/credentials'],
 ];
 
 for (const allMachines of [false, true]) {

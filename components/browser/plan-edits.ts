@@ -53,6 +53,12 @@ const LABELS: Record<string, string> = {
   workstation: 'This workstation',
   key: 'Private key',
   config: 'Extra ssh_config',
+  public: 'Public certificates',
+  provider: 'DNS provider',
+  metrics: 'Metrics and logs',
+  gibibytes: 'Size in GiB',
+  gitops: 'GitOps',
+  hostKey: 'Host key',
 };
 
 const COMPONENTS: Record<string, string> = {
@@ -65,5 +71,10 @@ const COMPONENTS: Record<string, string> = {
   helm: 'Helm',
   metallb: 'MetalLB',
   traefik: 'Traefik',
+  cloudnative_pg: 'CloudNativePG',
+  victoria_metrics: 'VictoriaMetrics',
+  victoria_logs: 'VictoriaLogs',
+  node_exporter: 'node_exporter',
+  flux: 'Flux',
   go: 'Go',
 };

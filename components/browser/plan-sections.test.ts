@@ -13,5 +13,7 @@ test('the form has every field of the plan', () => {
     fieldsOf(schema).filter(({ path }) => !path.startsWith('machines') && !isCovered(path)),
     [],
   );
-  assert.ok(inForm.includes('backup.target'));
+  for (const path of ['backup.target', 'applications.public.domain', 'operators'])
+    assert.ok(inForm.includes(path), path);
+  assert.ok(!inForm.includes('applications.public'), 'a group is in one input');
 });

@@ -19,6 +19,7 @@ const NAMED = {
     'e2e/living/pod-routes.test.ts',
     'e2e/living/workstation.test.ts',
     'e2e/living/restore-ready.test.ts',
+    'e2e/living/registry-crane.test.ts',
     'e2e/living/shutdown.test.ts',
     'e2e/living/upgrades.test.ts',
   ],
@@ -46,8 +47,12 @@ const NAMED = {
     'e2e/living/move-claim.test.ts',
     'e2e/living/spare-root.test.ts',
     'e2e/living/front-door.test.ts',
+<<<<<<< Updated upstream
     'e2e/living/route-policy.test.ts',
     'e2e/living/acme.test.ts',
+=======
+    'e2e/living/second-person.test.ts',
+>>>>>>> Stashed changes
   ],
   network: ['lab/pxe.test.ts', 'lab/welcome.test.ts'],
 };

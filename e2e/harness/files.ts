@@ -47,12 +47,9 @@ const NAMED = {
     'e2e/living/move-claim.test.ts',
     'e2e/living/spare-root.test.ts',
     'e2e/living/front-door.test.ts',
-<<<<<<< Updated upstream
     'e2e/living/route-policy.test.ts',
     'e2e/living/acme.test.ts',
-=======
     'e2e/living/second-person.test.ts',
->>>>>>> Stashed changes
   ],
   network: ['lab/pxe.test.ts', 'lab/welcome.test.ts'],
 };

@@ -8,12 +8,9 @@ import { inBookLab } from '../book/book-lab.ts';
 import { joinWithRunner } from '../book/power-on.ts';
 import { CERTUTIL, CHROMIUM } from '../harness/packages.ts';
 import type { Suite } from '../harness/suite.ts';
-<<<<<<< Updated upstream
 import { browserVerifies, credentialsStayHidden, failedRenewalAlertsOnce } from './public-certificates.ts';
-=======
 import { pullsPublicImage } from './public-pull.ts';
 import { secondPerson } from './second-person.ts';
->>>>>>> Stashed changes
 import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts';
 import { addCategory, categories, loggedIn } from './visitor.ts';
 
@@ -31,15 +28,12 @@ const TRIALS: Trials = {
   'the category outlives the drills': runDrills,
   'a new site takes a line in the plan, a route, and one run': addSite,
   "a machine reports the end of the sites' certificate, and the door serves the renewed one": renew,
-<<<<<<< Updated upstream
   'the cluster gets a public domain, and Chromium verifies its certificate': addPublicDomain,
   'a failed renewal raises one alert, and no log has the credentials': failRenewal,
-=======
   'a node pulls from a registry with a public CA, tokens, and redirects': ({ lab, signal }) =>
     pullsPublicImage(lab.state, signal),
   'a second person stays in one namespace, and loses the access for good': ({ lab, signal }) =>
     secondPerson(lab.state, signal),
->>>>>>> Stashed changes
   'Traefik passes the conformance tests for HTTP': conform,
 };
 

@@ -78,11 +78,18 @@ ${accepts ? '    acl: challenges\n' : ''}`;
   replaceFile(join(folder, 'knot.conf'), config, 0o600);
   replaceFile(join(folder, 'zone'), `@ 60 SOA ns hostmaster 1 60 60 60 60\n@ 60 NS ns\nns 60 A ${address}\n`);
   await unpackKnot(folder, report);
-  // Debian's own loader and libraries, because the workstation's may be older.
-  const libraries = 'root/usr/lib/x86_64-linux-gnu';
-  const knotd = [`${libraries}/ld-linux-x86-64.so.2`, '--library-path', libraries, 'root/usr/sbin/knotd'];
-  return { argv: [...knotd, '--config=knot.conf'], address, port };
+  replaceFile(join(folder, 'start'), START_KNOT);
+  return { argv: ['sh', 'start'], address, port };
 }
+
+/**
+ * Knot won't start while another process has the number in its old PID file. It runs with Debian's own loader and
+ * libraries, because the workstation's may be older.
+ */
+const START_KNOT = `rm -f knot.pid
+libraries=root/usr/lib/x86_64-linux-gnu
+exec $libraries/ld-linux-x86-64.so.2 --library-path $libraries root/usr/sbin/knotd --config=knot.conf
+`;
 
 async function unpackKnot(folder: string, report?: Report): Promise<void> {
   const [root, draft] = [join(folder, 'root'), join(folder, 'root.part')];

@@ -1,6 +1,12 @@
 # The words of this book, as this book uses them. The glossary page is made of this file, and so are the definitions
 # that <Term> shows in the text. `also`: other spellings the text may use. `see`: related words, by their names here.
 
+ACME:
+  text: >-
+    The protocol by which a client proves to a certificate authority that it controls a domain, and gets a certificate.
+    With the DNS-01 challenge, the proof is a TXT record.
+  see: [Certificate authority]
+
 Admission:
   also: [admission control, admission controller, admission controllers]
   text: >-

@@ -94,3 +94,19 @@ test("an excluded claim is reported as empty, doesn't fail the restore, and its 
   assert.match(films!.detail, /empty.*kfs\/backup=no/);
   assert.deepEqual([player!.detail, player!.unsaved], ['0 of 1 ready: ContainerCreating', undefined]);
 });
+
+test("a database is back when its instances run, whatever the backup's etcd says", () => {
+  const outcomes = report([
+    object('Cluster', 'db', { instances: 2 }, { readyInstances: 2 }),
+    pod(['Cluster', 'db'], { running: { startedAt: NEW } }),
+    pod(['Cluster', 'db'], { running: { startedAt: OLD } }),
+    { ...object('Cluster', 'new', { instances: 1 }, {}), status: undefined },
+  ]);
+  assert.deepEqual(
+    outcomes.slice(-2).map(({ name, back, detail }) => [name, back, detail]),
+    [
+      ['home/db', false, '1 of 2 ready'],
+      ['home/new', false, '0 of 1 ready'],
+    ],
+  );
+});

@@ -22,24 +22,29 @@ const objectSchema = z.object({
   metadata,
   spec: z.object({
     replicas: z.number().optional(),
+    instances: z.number().optional(),
     volumes: z
       .array(z.object({ persistentVolumeClaim: z.object({ claimName: z.string() }).optional() }))
       .default([]),
   }),
-  status: z.object({
-    phase: z.string().optional(),
-    desiredNumberScheduled: z.number().optional(),
-    containerStatuses: z.array(container).default([]),
-    conditions: z
-      .array(z.object({ type: z.string(), status: z.string(), message: z.string().optional() }))
-      .default([]),
-  }),
+  status: z
+    .object({
+      phase: z.string().optional(),
+      desiredNumberScheduled: z.number().optional(),
+      containerStatuses: z.array(container).default([]),
+      conditions: z
+        .array(z.object({ type: z.string(), status: z.string(), message: z.string().optional() }))
+        .default([]),
+    })
+    .prefault({}),
 });
 
 type ClusterObject = z.infer<typeof objectSchema>;
 
 export const KINDS = 'persistentvolumeclaims,pods,replicasets,deployments,statefulsets,daemonsets';
-const WORKLOADS = ['Deployment', 'StatefulSet', 'DaemonSet'];
+/** CloudNativePG's kind `Cluster`, which exists only if that operator is installed. */
+export const DATABASES = 'clusters.postgresql.cnpg.io';
+const WORKLOADS = ['Deployment', 'StatefulSet', 'DaemonSet', 'Cluster'];
 
 export const isWorkload = ({ kind }: { kind: string }): boolean => WORKLOADS.includes(kind);
 
@@ -139,7 +144,8 @@ function workloadOutcome(
   const isReady = ({ status: { containerStatuses } }: ClusterObject) =>
     containerStatuses.length > 0 &&
     containerStatuses.every(({ ready, state }) => ready && state.running && state.running.startedAt >= since);
-  const wanted = workload.spec.replicas ?? workload.status.desiredNumberScheduled ?? 0;
+  const wanted =
+    workload.spec.replicas ?? workload.spec.instances ?? workload.status.desiredNumberScheduled ?? 0;
   const ready = pods.filter(isReady).length;
   const outcome = { kind: workload.kind, name: nameOf(workload), back: ready >= wanted };
   const count = `${ready} of ${wanted} ready`;

@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { KfsError } from '../../../base/errors.ts';
 import type { StatePaths } from '../../state.ts';
 import type { Output } from '../backup/programs.ts';
-import { isWorkload, KINDS, type Outcome, outcomesOf, type Restored } from './report.ts';
+import { DATABASES, isWorkload, KINDS, type Outcome, outcomesOf, type Restored } from './report.ts';
 
 /** Longer than the kubelet's longest pause before it starts a container again. */
 const PATIENCE_MS = 330_000;
@@ -19,13 +19,19 @@ export async function awaitWorkloads(
 ): Promise<Outcome[]> {
   let [fewest, deadline] = [Number.POSITIVE_INFINITY, performance.now() + PATIENCE_MS];
   const { signal } = output;
-  for (; ; await sleep(PAUSE_MS, undefined, signal && { signal }).catch(() => {})) {
-    const words = ['get', KINDS, '--all-namespaces', '--output=json', '--request-timeout=1m'];
-    const { failed, stdout, stderr } = await execa(join(paths.bin, 'kubectl'), words, {
+  const get = (...words: string[]) =>
+    execa(join(paths.bin, 'kubectl'), ['get', ...words, '--request-timeout=1m'], {
       reject: false,
       killDescendants: true,
       ...(signal && { cancelSignal: signal }),
     });
+  const list = async () => {
+    const known = await get('crd', DATABASES, '--ignore-not-found', '--output=name');
+    const kinds = known.stdout ? `${KINDS},${DATABASES}` : KINDS;
+    return known.failed ? known : get(kinds, '--all-namespaces', '--output=json');
+  };
+  for (; ; await sleep(PAUSE_MS, undefined, signal && { signal }).catch(() => {})) {
+    const { failed, stdout, stderr } = await list();
     if (signal?.aborted)
       throw new KfsError('interrupted', 'you stopped the command', { next: 'for the report, run it again' });
     const outcomes = failed ? undefined : outcomesOf(stdout, restored);

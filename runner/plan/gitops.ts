@@ -88,7 +88,7 @@ export function knownHost({ gitops }: Pick<Plan, 'gitops'>): string {
 export const gitopsNamespaces = ({ gitops }: Plan): string[] => [...new Set(gitops?.namespaces)].sort();
 
 const OF_THE_BOOK =
-  /^(kube-.*|default|storage|book|hello|news|front-door|metrics|(metallb|cnpg|flux)-system|balancer|restore-trial)$/;
+  /^(kube-.*|default|storage|book|hello|news|front-door|metrics|(metallb|cnpg|flux|acme)-system|database|balancer|restore-trial)$/;
 
 const needsApplications: Rule = ({ gitops, applications }) => {
   if (!gitops || applications) return [];

@@ -384,6 +384,13 @@ parts:
           - slug: metrics-logs
             title: Logs and queries
             ends: You have explained a failure from its metrics and logs, after its pod was gone.
+      - slug: gitops
+        title: GitOps with Flux
+        ends: A push to your Git repository deploys your applications.
+        pages:
+          - slug: gitops-changes
+            title: Deploy with git push
+            ends: You have deployed a secret, a database, and a chart, and rolled back a commit.
       - slug: renewal
         title: Renewing certificates
         ends: Every component has a certificate for another year.

@@ -323,6 +323,12 @@ Gateway:
     namespaces whose routes it accepts.
   see: [Ingress, Ingress controller, Service]
 
+GitOps:
+  text: >-
+    Keeping the desired state of your applications in a Git repository, from which a controller in the cluster applies
+    it again and again. You change an application by pushing a commit.
+  see: [Control loop, Chart]
+
 High availability:
   also: [HA, highly available, redundancy]
   text: >-

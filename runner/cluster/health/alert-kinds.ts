@@ -90,6 +90,11 @@ export const ALERT_KINDS = new Map<string, AlertKind>(
       'kubectl get pods --namespace=metrics',
       PAGES.logs,
     ),
+    gitops: patient(
+      "Flux can't fetch your repository, or can't deploy its newest commit.",
+      'kubectl get gitrepositories,kustomizations,helmreleases --all-namespaces',
+      PAGES.gitops,
+    ),
     card: patient(
       'The network interface has hung. If that happens again, add another network card.',
       'sudo journalctl -e -p warning _TRANSPORT=kernel',

@@ -48,6 +48,18 @@ test('a lab machine without its cable is silent at once, and stays so until it a
   assert.equal(assess(seen).machines[1]!.state, 'silent');
 });
 
+test('a suspended Flux is one warning, and no fault', () => {
+  const seen = wellCluster();
+  for (const { status } of seen.machines.values())
+    status.value!.push({ name: 'gitops', ok: true, text: 'suspended: Flux deploys nothing' });
+  const { verdict, warnings } = assess(seen);
+  assert.equal(verdict, 'well');
+  assert.deepEqual(
+    warnings.map(({ text }) => text),
+    ['GitOps is suspended: Flux deploys nothing'],
+  );
+});
+
 test('a changed host key is reported as that, with its own advice', () => {
   const seen = wellCluster();
   seen.machines.get('n3')!.pulse.problem = new KfsError('host-key-changed', 'the key differs', {

@@ -35,5 +35,7 @@ export const PAGES = {
   alerts: link('Alerts', 'living-with-it/alerts'),
   metrics: link('Metrics and graphs', 'living-with-it/metrics'),
   logs: link('Logs and queries', 'living-with-it/metrics-logs'),
+  gitops: link('Deploy with git push', 'living-with-it/gitops-changes'),
+  suspended: link('Suspend Flux', 'living-with-it/gitops-changes', 'suspend-flux'),
   smart: link('Alerts', 'living-with-it/alerts', 'test-disks-and-network-interfaces'),
 } satisfies Record<string, BookLink>;

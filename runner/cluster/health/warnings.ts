@@ -15,6 +15,7 @@ export function warningsOf(seen: Seen, machines: MachineHealth[], parts: Part[],
     ...ofParts,
     ...machines.flatMap(warningOfNode),
     ...warningOfScaleOut(seen, machines),
+    ...warningOfFlux(machines),
     ...warningsOfWorkstation(seen),
   ];
 }
@@ -42,6 +43,21 @@ function warningOfScaleOut(seen: Seen, machines: MachineHealth[]): Finding[] {
     return [];
   const text = `The virtual IP can’t move to ${listed(lacks)}`;
   return [{ text, next: 'Run `kfs run --from scale-nodes --to scale-blocklist`.', cure: PAGES.address }];
+}
+
+/** A suspension is meant, so its test passes and sends no alert. But it's easy to forget. */
+function warningOfFlux(machines: MachineHealth[]): Finding[] {
+  const row = machines
+    .flatMap(({ state, status }) => (state === 'answers' && status?.rows) || [])
+    .find(({ name, text }) => name === 'gitops' && text.startsWith('suspended:'));
+  if (!row) return [];
+  return [
+    {
+      text: `GitOps is ${row.text}`,
+      next: 'On the workstation, run `gitops status`.',
+      cure: PAGES.suspended,
+    },
+  ];
 }
 
 const warningOfNode = ({ name, state, joining, node }: MachineHealth): Finding[] =>

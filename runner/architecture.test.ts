@@ -40,7 +40,10 @@ const MAY_IMPORT: Record<string, string[]> = {
   'runner/control': ENGINE,
   'runner/lab/messages.ts': [],
   'runner/cluster/health/model.ts': ['runner/lab/messages.ts'],
+  'runner/cluster/trace/model.ts': [],
+  'runner/cluster/trace/excerpt.ts': ['runner/cluster/trace/model.ts'],
   'runner/protocol': [
+    'runner/cluster/trace/model.ts',
     'runner/events.ts',
     'runner/book',
     'runner/pki/summary.ts',
@@ -66,6 +69,7 @@ const MAY_IMPORT: Record<string, string[]> = {
     'runner/lab',
     'runner/lab/messages.ts',
     'runner/cluster/health/model.ts',
+    'runner/cluster/trace/model.ts',
     'software',
   ],
   'runner/server': [
@@ -79,7 +83,12 @@ const MAY_IMPORT: Record<string, string[]> = {
     'runner/lab',
   ],
   'runner/publish': [...ENGINE, 'runner/server', 'runner/lab', 'lab', 'software'],
-  'components/browser': ['runner/protocol', 'runner/events.ts', 'runner/progress.ts'],
+  'components/browser': [
+    'runner/protocol',
+    'runner/events.ts',
+    'runner/progress.ts',
+    'runner/cluster/trace/excerpt.ts',
+  ],
   'components/build': ['runner/book'],
 };
 

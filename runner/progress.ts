@@ -148,7 +148,7 @@ export interface NextStep {
 
 export interface Standing {
   /** Absent for the whole book. */
-  route?: Pick<Route, 'name' | 'title'>;
+  route?: Pick<Route, 'name' | 'title' | 'ending'>;
   /** Those with steps. */
   chapters: ChapterStanding[];
   progress: Tally;
@@ -193,7 +193,8 @@ export function standingOf(
     chapters.push({ slug, number, title, state, progress, words, leftMs });
   }
   const leftMs = chapters.reduce((sum, chapter) => sum + chapter.leftMs, 0);
-  const named = route && { route: { name: route.name, title: route.title } };
+  const ending = route?.ending && { ending: route.ending };
+  const named = route && { route: { name: route.name, title: route.title, ...ending } };
   return { ...named, chapters, progress: progressOf(steps, cellsOf), leftMs, next };
 }
 

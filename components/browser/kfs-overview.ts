@@ -10,7 +10,7 @@ import type { SeriesInfo } from '../../runner/protocol/messages.ts';
 import { h, setText, show } from './dom.ts';
 import { STATUS_WORDS } from './icons.ts';
 import { ask } from './runner.ts';
-import { hasBegun, hrefOf, standing, standingSentence } from './standing.ts';
+import { endOf, hasBegun, hrefOf, standing, standingSentence } from './standing.ts';
 import { store } from './store.ts';
 
 interface Row {
@@ -106,9 +106,10 @@ export class KfsOverview extends HTMLElement {
     setText(this.#whole, `${now.route ? `${now.route.title}: ` : ''}${standingSentence(now)}.`);
     setText(this.#next, nextWords(now));
     setText(this.#exercises, store.plan?.lab ? exerciseWords(store.cells()) : '');
-    this.#continue.href = now.next ? hrefOf(now.next) : '/cluster/';
+    const end = endOf(now);
+    this.#continue.href = now.next ? hrefOf(now.next) : end.href;
     const verb = hasBegun(now) ? 'Continue' : 'Begin';
-    setText(this.#continue, now.next ? `${verb}: ${now.next.title}` : 'See your cluster');
+    setText(this.#continue, now.next ? `${verb}: ${now.next.title}` : end.title);
     show(this.#continue, now.next !== null || store.plan !== null, this.#whole);
     show(this.#routes, now.route !== undefined);
     this.#check.disabled = store.link !== 'on' || !hasBegun(now);

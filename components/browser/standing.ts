@@ -15,6 +15,12 @@ export const standing = (): Standing | undefined =>
 export const hrefOf = ({ page, step, opensPage }: NextStep): string =>
   `/${page}/${opensPage ? '' : `#step-${step}`}`;
 
+/** Where the reader goes when no step is left. */
+export const endOf = ({ route }: Standing): { href: string; title: string } =>
+  route?.ending
+    ? { href: `/${route.ending.page}/#${route.ending.anchor}`, title: route.ending.title }
+    : { href: '/cluster/', title: 'See your cluster' };
+
 export const hasBegun = ({ progress }: Standing): boolean =>
   progress.done + progress.failed + progress.running + progress.worn > 0;
 

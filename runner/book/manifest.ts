@@ -168,6 +168,8 @@ export interface Route {
   steps: string[];
   pages: string[];
   allowMs: number;
+  /** What follows the last step, on a page and in a terminal. */
+  ending?: { title: string; page: string; anchor: string; command: string };
 }
 
 /** A piece of a table's cell. */

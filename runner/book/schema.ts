@@ -30,6 +30,8 @@ const route = fields({
   lessons: names.default([]),
   /** The last step. */
   to: text.optional(),
+  /** What follows the last step: a place on a page, and the command that shows the same in a terminal. */
+  ending: fields({ title: text, page: text, anchor: text, command: text }).optional(),
   /** In place of the sum of the pages' times. */
   allow: text.refine(time => parseDuration(time) !== null, 'a duration, such as 20m').optional(),
 });

@@ -9,6 +9,7 @@
 import type { ErrorCode } from '../../base/errors.ts';
 import type { Span, StepKind, Trouble } from '../book/manifest.ts';
 import type { Health } from '../cluster/health/model.ts';
+import type { LiveTrace } from '../cluster/trace/model.ts';
 import type { Cell, JournalEvent, Outcome, RunMode } from '../events.ts';
 import type { LabPreparation, LabSwitch } from '../lab/messages.ts';
 import type { CertificateSummary } from '../pki/summary.ts';
@@ -24,6 +25,7 @@ import type {
 } from './views.ts';
 
 export type * from '../cluster/health/model.ts';
+export type * from '../cluster/trace/model.ts';
 export type { Cell, CellStatus, JournalEvent, Outcome, RunMode } from '../events.ts';
 export type * from '../lab/messages.ts';
 export type * from './views.ts';
@@ -129,6 +131,7 @@ export type ClientMessage =
   | { type: 'stuck'; request: number; retry?: boolean }
   /** The runner asks the machines only as long as a page keeps sending this. */
   | { type: 'health'; request: number }
+  | { type: 'trace'; request: number; action: 'look' | 'start' | 'stop' }
   | { type: 'lab.switch'; request: number; machine: string; action: LabSwitch }
   /** Prepares the lab again after it failed. */
   | { type: 'lab.retry'; request: number };
@@ -162,6 +165,7 @@ export interface Replies {
   newcomers: { left: number; until: string; serving: boolean };
   /** null while there is no plan. */
   health: Health | null;
+  trace: LiveTrace;
   'lab.switch': null;
   'lab.retry': null;
 }

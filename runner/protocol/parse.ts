@@ -87,6 +87,7 @@ const client = z.discriminatedUnion('type', [
   asked('stuck', { retry: z.boolean().optional() }),
   asked('newcomers', { count: z.int().min(0).max(99).optional() }),
   asked('health', {}),
+  asked('trace', { action: z.enum(['look', 'start', 'stop']) }),
   asked('lab.switch', { machine: name, action: z.enum(['cut', 'on', 'thaw', 'unplug', 'plug']) }),
   asked('lab.retry', {}),
 ]);

@@ -19,6 +19,7 @@ import { Refused } from './refused.ts';
 import type { Runs } from './runs.ts';
 import { titleOf } from './series.ts';
 import type { Source } from './source.ts';
+import type { TraceService } from './trace-service.ts';
 
 /** How much of a failed run's output is compared with the tables. */
 const END_BYTES = 4096;
@@ -33,6 +34,7 @@ export interface Services {
   newcomers: NewcomersService;
   stuck: StuckService;
   health: HealthService;
+  trace: TraceService;
 }
 
 /** The page that asks, as far as an answer needs it. */
@@ -156,6 +158,7 @@ const ANSWERS: Answers = {
   newcomers: ({ hub, newcomers }, _client, { count }) => newcomers(hub.runner.plan(), count),
   stuck: ({ hub, stuck }, _client, { retry }) => stuck(hub.runner.plan(), retry),
   health: ({ health }) => health.look(),
+  trace: ({ trace }, _client, { action }) => trace.answer(action),
   'lab.switch': ({ health }, _client, { machine, action }) => health.press(machine, action),
 
   'lab.retry': ({ hub }) => {

@@ -15,6 +15,7 @@ import { PlanService } from './plan-service.ts';
 import { Runs } from './runs.ts';
 import { openSockets } from './socket.ts';
 import { type Site, serveSite } from './static.ts';
+import { TraceService } from './trace-service.ts';
 
 export interface ServerOptions {
   runner: Runner;
@@ -54,6 +55,7 @@ export async function startServer({ runner, paths, site, port }: ServerOptions):
     newcomers: newcomersService(paths),
     stuck: stuckService(paths),
     health: new HealthService(runner, paths),
+    trace: new TraceService(runner, paths),
   };
   const sockets = openSockets(endpoint, { hub, paths, plan, runs, ...services });
   http.on('upgrade', sockets.upgrade);
@@ -69,6 +71,7 @@ export async function startServer({ runner, paths, site, port }: ServerOptions):
     hub.close();
     await sockets.close();
     services.health.close();
+    await services.trace.close();
     const closed = new Promise(done => http.close(done));
     http.closeAllConnections();
     await closed;

@@ -158,6 +158,8 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
     await forgetCaughtUp(runner, context.paths);
     // A machine that nobody knew when we began must be in the plan that was written on the way.
     assertMachines({ manifest: runner.manifest(), plan: runner.plan() }, asked.selection.subjects ?? []);
+    if (route?.ending && !context.json && what.length === 0 && !from && !to && !on && !stale)
+      process.stdout.write(`\n${route.ending.title}: ${route.ending.command}\n`);
     return code;
   } finally {
     await runner.close();

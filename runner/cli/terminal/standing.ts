@@ -26,7 +26,8 @@ export function chaptersText({ chapters }: Standing): string {
 export function nextText(standing: Standing): string {
   const { next, route } = standing;
   const whole = `${route?.title ?? 'The whole book'}: ${standingWords(standing)}.\n`;
-  if (!next) return `${whole}${endWords(standing)}\n${route ? '  → kfs health, or kfs route\n' : ''}`;
+  const then = route ? `  → ${route.ending?.command ?? 'kfs health'}, or kfs route\n` : '';
+  if (!next) return `${whole}${endWords(standing)}\n${then}`;
   const { step, cell, title, page } = next;
   const where = cell ? ` on ${cell.subject}${cell.status === 'todo' ? '' : ` (${cell.status})`}` : '';
   const command = cell ? `kfs run${route ? '' : ` ${page}`}` : 'kfs plan init';

@@ -56,7 +56,7 @@ function explain(error: NodeJS.ErrnoException): never {
   throw isClosed ? new Error('the API server accepts no connection', { cause: error }) : error;
 }
 
-function readKubeconfig(file: string) {
+export function readKubeconfig(file: string) {
   const { data } = kubeconfig.safeParse(parse(readFileSync(file, 'utf8'), { logLevel: 'silent' }));
   if (!data) throw new Error("admin.kubeconfig isn't as the step control-kubeconfig writes it");
   const [[{ cluster }], [{ user }]] = [data.clusters, data.users];

@@ -14,6 +14,7 @@ const NAMED = {
   living: [
     'e2e/living/backups.test.ts',
     'e2e/living/alerts.test.ts',
+    'e2e/living/journal-upload.test.ts',
     'e2e/living/api-watch.test.ts',
     'e2e/living/databases-status.test.ts',
     'e2e/living/pod-routes.test.ts',

@@ -16,6 +16,7 @@ import { searchSecrets, watchMachine } from '../secrets/after-run.ts';
 import { inLab } from './book-lab.ts';
 import { firstRun, oneTest, runBook, succeeds, sumOf, untilFailure } from './book-run.ts';
 import { countControls } from './cis.ts';
+import { plantedIsFound, unexplained } from './explained.ts';
 import { inFreshLab } from './fresh-lab.ts';
 import { measuredIn } from './measured.ts';
 import { countStrayPackets, podsMountNas, strayPackets } from './outside.ts';
@@ -127,6 +128,10 @@ async function wholeBook(state: string, record: string, context: SuiteContext): 
     const again = sumOf(
       proven,
       await runBook(state, [...from, '--twice', ...(full ? ['--no-save'] : [])], signal),
+      oneTest(
+        await holds('every file, port, and unit has a reason', signal, () => unexplained(state, signal)),
+      ),
+      oneTest(await holds('kfs explain finds what is planted', signal, () => plantedIsFound(state, signal))),
       oneTest(await holds('pods mount a NAS', signal, () => podsMountNas(state, signal))),
       oneTest(
         await holds('no packet for the cluster has left it', signal, () => strayPackets(state, signal)),

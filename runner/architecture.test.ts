@@ -42,7 +42,9 @@ const MAY_IMPORT: Record<string, string[]> = {
   'runner/cluster/health/model.ts': ['runner/lab/messages.ts'],
   'runner/cluster/trace/model.ts': [],
   'runner/cluster/trace/excerpt.ts': ['runner/cluster/trace/model.ts'],
+  'runner/cluster/explain/model': [],
   'runner/protocol': [
+    'runner/cluster/explain/model',
     'runner/cluster/trace/model.ts',
     'runner/events.ts',
     'runner/book',
@@ -70,6 +72,7 @@ const MAY_IMPORT: Record<string, string[]> = {
     'runner/lab/messages.ts',
     'runner/cluster/health/model.ts',
     'runner/cluster/trace/model.ts',
+    'runner/cluster/explain/model',
     'software',
   ],
   'runner/server': [
@@ -87,6 +90,7 @@ const MAY_IMPORT: Record<string, string[]> = {
     'runner/protocol',
     'runner/events.ts',
     'runner/progress.ts',
+    'runner/cluster/explain/model',
     'runner/cluster/trace/excerpt.ts',
   ],
   'components/build': ['runner/book'],

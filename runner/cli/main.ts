@@ -15,6 +15,7 @@ export const COMMANDS: Record<string, () => Promise<{ register(cli: Command): vo
   status: () => import('./commands/status.ts'),
   route: () => import('./commands/route.ts'),
   health: () => import('./commands/health.ts'),
+  explain: () => import('./commands/explain.ts'),
   trace: () => import('./commands/trace.ts'),
   check: () => import('./commands/check.ts'),
   exercise: () => import('./commands/exercise.ts'),

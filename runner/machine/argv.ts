@@ -48,6 +48,14 @@ export const channelArgv = (target: SshTarget, socket: string, command: string):
   ...['-S', socket, '-T', '--', target.name, command],
 ];
 
+/** One command, over a connection of its own. */
+export const commandArgv = (target: SshTarget, command: string): string[] => [
+  ...common(target, 'INFO'),
+  ...option('ForwardAgent', 'no'),
+  ...option('ForwardX11', 'no'),
+  ...['-T', '--', target.name, command],
+];
+
 /** A login shell for the reader; every byte is his, so no escape character. */
 export const shellArgv = (target: SshTarget, socket: string, env?: Record<string, string>): string[] => [
   ...common(target),

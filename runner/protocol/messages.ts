@@ -8,6 +8,7 @@
 
 import type { ErrorCode } from '../../base/errors.ts';
 import type { Span, StepKind, Trouble } from '../book/manifest.ts';
+import type { ExplainedMachine } from '../cluster/explain/model/model.ts';
 import type { Health } from '../cluster/health/model.ts';
 import type { LiveTrace } from '../cluster/trace/model.ts';
 import type { Cell, JournalEvent, Outcome, RunMode } from '../events.ts';
@@ -126,6 +127,7 @@ export type ClientMessage =
   | { type: 'plan.report'; request: number; text: string; erase: string }
   | { type: 'plan.save'; request: number; edits: PlanEdit[]; digest: string }
   | { type: 'certificates'; request: number }
+  | { type: 'explain'; request: number; machine: string }
   /** How many machines may join that the plan doesn't have; with `count`, so many more during the next hour. */
   | { type: 'newcomers'; request: number; count?: number }
   | { type: 'stuck'; request: number; retry?: boolean }
@@ -161,6 +163,7 @@ export interface Replies {
   'plan.report': { fields: Record<string, PlanValue | null>; notes: string[] };
   'plan.save': PlanView;
   certificates: { certificates: CertificateSummary[]; folder: string };
+  explain: ExplainedMachine;
   /** `until`: ISO 8601. `serving`: machines are welcome, and the service that starts them runs. */
   newcomers: { left: number; until: string; serving: boolean };
   /** null while there is no plan. */

@@ -84,6 +84,7 @@ const client = z.discriminatedUnion('type', [
   asked('plan.report', { text: z.string(), erase: z.string() }),
   asked('plan.save', { edits, digest: z.union([digest, z.literal('')]) }),
   asked('certificates', {}),
+  asked('explain', { machine: name }),
   asked('stuck', { retry: z.boolean().optional() }),
   asked('newcomers', { count: z.int().min(0).max(99).optional() }),
   asked('health', {}),

@@ -11,6 +11,7 @@ import type { Selection } from '../run/runner.ts';
 import { troublesOfRun } from '../run/troubles.ts';
 import type { StatePaths } from '../state.ts';
 import type { Certificates } from './certificates.ts';
+import type { ExplainService } from './explain-service.ts';
 import type { HealthService } from './health-service.ts';
 import type { Hub } from './hub.ts';
 import type { NewcomersService, StuckService } from './newcomers-service.ts';
@@ -31,6 +32,7 @@ export interface Services {
   plan: PlanService;
   runs: Runs;
   certificates: Certificates;
+  explain: ExplainService;
   newcomers: NewcomersService;
   stuck: StuckService;
   health: HealthService;
@@ -155,6 +157,7 @@ const ANSWERS: Answers = {
   'plan.report': ({ plan }, _client, { text, erase }) => plan.report(text, erase),
   'plan.save': ({ plan }, _client, { edits, digest }) => plan.save(edits, digest),
   certificates: ({ certificates }) => certificates(),
+  explain: ({ explain }, _client, { machine }) => explain.look(machine),
   newcomers: ({ hub, newcomers }, _client, { count }) => newcomers(hub.runner.plan(), count),
   stuck: ({ hub, stuck }, _client, { retry }) => stuck(hub.runner.plan(), retry),
   health: ({ health }) => health.look(),

@@ -6,6 +6,7 @@ import { KfsError } from '../../base/errors.ts';
 import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';
 import { certificatesOf } from './certificates.ts';
+import { ExplainService } from './explain-service.ts';
 import type { Endpoint } from './guard.ts';
 import { HealthService } from './health-service.ts';
 import { serveRequest } from './http.ts';
@@ -52,6 +53,7 @@ export async function startServer({ runner, paths, site, port }: ServerOptions):
   });
   const services = {
     certificates: certificatesOf(paths.pki),
+    explain: new ExplainService(runner, paths),
     newcomers: newcomersService(paths),
     stuck: stuckService(paths),
     health: new HealthService(runner, paths),
@@ -69,6 +71,7 @@ export async function startServer({ runner, paths, site, port }: ServerOptions):
 
   const close = async () => {
     hub.close();
+    services.explain.close();
     await sockets.close();
     services.health.close();
     await services.trace.close();

@@ -65,6 +65,9 @@ function behind(words: Word[], takes: RegExp, own: number): Word[] {
 const SSH_TAKES = /^-[BbcDEeFIiJLlmOoPpQRSWw]$/;
 export const SHELLS = ['sh', 'bash', 'dash', 'zsh', 'ksh'];
 
+/** The host, and the words of its command. */
+export const sshOperands = (args: Word[]): Word[] => behind(args, SSH_TAKES, 0);
+
 /** Scripts given as text: `ssh host '…'`, `sh -c '…'`, and what a here-document feeds to either. */
 export function givenScripts(command: Command): Script[] {
   const program = programOf(command);

@@ -15,6 +15,7 @@ const NAMES = { run: 'what', stop: 'what', check: 'what', status: 'what', accept
 const CHAPTERS = { export: 'chapter', 'lab back': 'chapter' };
 const MACHINES = {
   ...{ 'plan remove': 'machine', 'install arm': 'machine', 'install disarm': 'machine' },
+  explain: 'machine',
   ...{ 'lab power': 'name', 'lab cable': 'name', 'lab stick': 'name' },
   ...{ 'lab console': 'name', 'lab ssh': 'name', 'lab wipe': 'name' },
 };

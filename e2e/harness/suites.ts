@@ -17,6 +17,7 @@ import { pcSuite, workersSuite } from '../book/workers.ts';
 import { byHandSuite } from '../by-hand/suite.ts';
 import { applicationsSuite } from '../living/applications.ts';
 import { badDaysSuite } from '../living/bad-days.ts';
+import { homeClusterSuite } from '../living/home-cluster.ts';
 import { restoredSuite } from '../living/restored.ts';
 import { rollingSuite } from '../living/rolling.ts';
 import { mistakesSuite } from '../mistakes/suite.ts';
@@ -182,5 +183,6 @@ export const SUITES: Suite[] = [
   badDaysSuite,
   rollingSuite,
   applicationsSuite,
+  homeClusterSuite,
   ...EDITION_SUITES,
 ];

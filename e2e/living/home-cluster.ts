@@ -1,0 +1,119 @@
+/** Slow: what people run at home, all on one cluster of three machines, through an upgrade and a restore. */
+import { setInPlan } from '../../runner/plan/edit.ts';
+import { METRICS_DEFAULTS } from '../../runner/plan/metrics.ts';
+import { inBookLab } from '../book/book-lab.ts';
+import { CERTUTIL, CHROMIUM } from '../harness/packages.ts';
+import type { Suite } from '../harness/suite.ts';
+import { startWriter, verifyCommits } from './commits.ts';
+import { FEEDS, GITOPS } from './gitops.ts';
+import { loginsHold, pagesShowData } from './metrics.ts';
+import { browserVerifies, credentialsStayHidden, failedRenewalAlertsOnce } from './public-certificates.ts';
+import { secondPerson } from './second-person.ts';
+import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts';
+import { buildFormer } from './upgrades.ts';
+
+const SITES = ['hello', 'news', 'metrics'].map(name => ({ name, namespace: name }));
+
+/** One trial of several proofs. */
+const proving =
+  (...proofs: (typeof GITOPS.resumes)[]) =>
+  async ({ lab, signal }: TestCluster): Promise<string[]> => {
+    const wrong: string[] = [];
+    for (const proof of proofs) wrong.push(...(await proof(lab.paths, signal)));
+    return wrong;
+  };
+
+const TRIALS: Trials = {
+  'three machines run the former versions, with ledgers': buildFormer,
+  'the cluster gets applications, an operator, a public domain, backups, alerts, and metrics': prepare,
+  'a push deploys Miniflux with a database of CloudNativePG, and a second run changes nothing': deploy,
+  "Chromium opens it with Pebble's certificate, and shows its graph and its logs": proving(
+    GITOPS.opensInChromium,
+  ),
+  'Flux finds a push, a revert, and drift by itself': proving(GITOPS.deploysUnasked),
+  'a bad commit and an absent Git server each raise one alert, and the application runs on': proving(
+    GITOPS.badCommitAlertsOnce,
+    GITOPS.absentServerAlertsOnce,
+  ),
+  "no commit changes the book's objects, and removing manifests deletes no data": proving(
+    GITOPS.leavesTheBookAlone,
+    GITOPS.removalKeepsData,
+  ),
+  'an upgrade drains the nodes, loses no commit, and leaves a suspended Flux suspended': upgrade,
+  'after a restore of etcd, Flux deploys nothing until it is resumed': restoreEtcd,
+  'no log has a key': proving(GITOPS.keysStayHidden, credentialsStayHidden),
+};
+
+/** The other chapters' own proofs, with everything else running beside them. */
+const OTHERS: Trials = {
+  'the other sites have public names, and a failed renewal raises one alert': proving(
+    browserVerifies,
+    failedRenewalAlertsOnce,
+  ),
+  'all graphs have data, and need a login': proving(pagesShowData, loginsHold),
+  'a second person stays in one namespace': ({ lab, signal }) => secondPerson(lab.state, signal),
+};
+
+export const homeClusterSuite: Suite = {
+  name: 'home-cluster',
+  scope: 'full',
+  minutes: 200,
+  about:
+    'a push deploys Miniflux with a database, a public certificate, and graphs, and an upgrade loses no commit',
+  needs: [CHROMIUM, CERTUTIL],
+  run: inBookLab('home-cluster', (lab, context) =>
+    tryInOrder({ ...TRIALS, ...(context.full && OTHERS) }, lab, context),
+  ),
+};
+
+async function prepare(cluster: TestCluster): Promise<string[]> {
+  const { plan } = cluster.lab.paths;
+  await cluster.kfs('lab', 'applications');
+  setInPlan(plan, ['applications', 'sites'], SITES);
+  setInPlan(plan, ['operators'], ['cloudnative-pg']);
+  setInPlan(plan, ['metrics'], METRICS_DEFAULTS);
+  for (const server of ['acme', 'backups', 'alerts', 'gitops']) await cluster.kfs('lab', server);
+  for (const [from, to] of [
+    ['apps-cluster', 'apps-news-store'],
+    ['operators-images', 'operators-status'],
+    ['acme-build', 'acme-status'],
+    ['backup-cluster', 'backup-status'],
+    ['alerts-access', 'alerts-timer'],
+    ['metrics-cluster', 'logs-pods'],
+  ] as const)
+    await cluster.steps('run', '--from', from, '--to', to);
+  return cluster.changes();
+}
+
+async function deploy(cluster: TestCluster): Promise<string[]> {
+  await cluster.steps('run', 'living-with-it/gitops', '--prove');
+  await cluster.kfs('run', '--from', 'gitops-build', '--to', 'gitops-status', '--twice');
+  await startWriter(cluster.lab.paths, FEEDS, cluster.signal);
+  return cluster.whenWell('health');
+}
+
+async function upgrade(cluster: TestCluster): Promise<string[]> {
+  await cluster.program('gitops', 'suspend');
+  const told = await cluster.steps('upgrade', '--verbose');
+  await cluster.kfs('run', 'gitops-rights', 'gitops-controllers', 'gitops-source', '--force');
+  return [
+    ...lacking(told, /upgrade-drain/),
+    ...(await commitsKept(cluster)),
+    ...(await proving(GITOPS.isSuspended, GITOPS.resumes, GITOPS.opensInChromium)(cluster)),
+  ];
+}
+
+async function restoreEtcd(cluster: TestCluster): Promise<string[]> {
+  await cluster.steps('run', 'restore-etcd-break');
+  await cluster.steps('restore', 'etcd');
+  return [
+    ...(await proving(GITOPS.hasNotRunSinceRestore, GITOPS.resumes)(cluster)),
+    ...(await commitsKept(cluster)),
+  ];
+}
+
+async function commitsKept({ lab, signal }: TestCluster): Promise<string[]> {
+  const { wrong, summary } = await verifyCommits(lab.paths, FEEDS, signal);
+  process.stdout.write(`${summary}\n`);
+  return wrong;
+}

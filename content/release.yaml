@@ -29,6 +29,10 @@
   title: Applications
   tests: On one machine, data stored in Miniflux survives a power cut, and is restored from the backup. Traefik passes the Gateway API's conformance tests for HTTP.
   untried: phones, and five of those tests, which need an address for each Gateway
+- suite: home-cluster
+  title: GitOps, with a database and a public certificate
+  tests: On three machines, a push deploys Miniflux with a database of CloudNativePG. Chromium opens it with a certificate from Pebble, and shows its graph and logs. An upgrade loses no commit, and a restore leaves Flux suspended.
+  untried: a Git forge, and a published chart
 - suite: restored
   title: Restoring
   tests: A cluster is restored from its backup in a rehearsal, and then on three blank machines from an empty workstation. etcd is restored after two of three members have lost their data.

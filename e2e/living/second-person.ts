@@ -161,6 +161,9 @@ async function keepsToItsSites({ kfs, holderOf, admin, domain }: Scene): Promise
 /** The API server remembers a valid token for ten seconds. The permissions end at once. */
 async function ends({ kfs, holderOf, admin }: Scene): Promise<void> {
   const again = (file: string) => kfs(`--for|Zoë Test|-n|${OWN}|${file}.config`);
+  await admin(`create rolebinding wide -n ${OWN} --clusterrole=admin --serviceaccount=${OWN}:own`);
+  await expect(kfs('--list'), /no longer safe to share: the RoleBinding wide/);
+  await admin(`delete rolebinding wide -n ${OWN}`);
   await expect(again('second'), /1Gi of memory.*The earlier file no longer works/s);
   await expect(holderOf('first')('get pods'), /Forbidden|Unauthorized/);
   await expect(holderOf('second')('get pods'), OK);

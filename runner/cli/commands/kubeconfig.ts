@@ -6,6 +6,7 @@ import { shellWord } from '../../../base/shell-word.ts';
 import { outdatedHosts } from '../../cluster/access/confine.ts';
 import { type Cluster, grant, listGrants, revoke } from '../../cluster/access/grants.ts';
 import { bookKubectl } from '../../cluster/access/kubectl.ts';
+import { nowUnsafe } from '../../cluster/access/obstacles.ts';
 import {
   DEFAULTS,
   readNamespace,
@@ -125,6 +126,8 @@ async function takeAway(context: Globals, typed: string, only?: string): Promise
 
 async function showList(context: Globals): Promise<void> {
   const { kubectl, plan } = clusterOf(context);
-  const [grants, warnings] = [await listGrants(kubectl), await outdatedHosts(kubectl, plan)];
+  const grants = await listGrants(kubectl);
+  const namespaces = grants.map(({ namespace }) => namespace);
+  const warnings = [...(await nowUnsafe(kubectl, namespaces)), ...(await outdatedHosts(kubectl, plan))];
   printResult(context, { grants, warnings }, describeGrants(grants, warnings));
 }

@@ -37,17 +37,30 @@ export function refuseOwnNamespace(plan: Plan, namespace: string): void {
 }
 
 export async function refuseUnsafeNamespace(kubectl: Kubectl, namespace: string): Promise<void> {
+  const obstacle = await obstacleIn(kubectl, namespace);
+  if (obstacle) refuse(namespace, obstacle);
+}
+
+/** A chart, a label, or Flux may have come after the person. */
+export async function nowUnsafe(kubectl: Kubectl, namespaces: string[]): Promise<string[]> {
+  const warnings = [];
+  for (const namespace of new Set(namespaces)) {
+    const obstacle = await obstacleIn(kubectl, namespace);
+    if (obstacle) warnings.push(`the namespace ${namespace} is no longer safe to share: ${obstacle}`);
+  }
+  return warnings;
+}
+
+async function obstacleIn(kubectl: Kubectl, namespace: string): Promise<string | undefined> {
   const [found] = await getAll(kubectl, labeled, 'namespaces', named(namespace));
   if (found?.metadata.labels['pod-security.kubernetes.io/enforce'] === 'privileged')
-    refuse(namespace, 'it allows privileged pods, which can take over a machine');
+    return 'it allows privileged pods, which can take over a machine';
   const kinds = 'roles,rolebindings,clusterroles,clusterrolebindings';
   const wide = wideBinding(await getAll(kubectl, rbacSchema, kinds, '--all-namespaces'), namespace);
-  if (wide) refuse(namespace, wide);
-  const tokens = `--field-selector=type=${TOKEN_SECRET}`;
-  const [token] = (
-    await kubectl(['get', 'secrets', `--namespace=${namespace}`, tokens, '--output=name'])
-  ).split('\n');
-  if (token) refuse(namespace, `${token} holds a token that never expires`);
+  if (wide) return wide;
+  const tokens = [`--namespace=${namespace}`, `--field-selector=type=${TOKEN_SECRET}`];
+  const [token] = (await kubectl(['get', 'secrets', ...tokens, '--output=name'])).split('\n');
+  return token ? `${token} holds a token that never expires` : undefined;
 }
 
 function refuse(namespace: string, reason: string): never {

@@ -103,6 +103,7 @@ async function claim(name: string, flags: Flags & { replace?: boolean; size?: st
       next: 'look for them in an older backup: kfs restore file --from ID',
     });
   if (!dryRun) {
+    if (flags.replace) await programs.suspendFluxFor(name.split('/')[0]!);
     await programs.run(program, status => (status === FILES_LOST ? loss('the lost files above') : failure));
     const list = backup.report ? ` (backup-machine kfs-restic dump --no-lock ${backup.report} /lacks)` : '';
     if (partly) throw loss(`the files that the backup lacks${list}`);

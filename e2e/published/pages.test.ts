@@ -14,6 +14,8 @@ import { commandsOf } from './workflows.ts';
 const REPOSITORY = 'https://forge.test/owner/book';
 const BOOK = {
   'content/book.yaml': 'title: Small\nparts: [{ slug: part, title: A part, chapters: [{ slug: start }] }]\n',
+  'content/docs/index.mdx': `---\ntitle: Small\ntemplate: splash\n---\n
+import Cover from '../../components/prose/Cover.astro';\n\n<Cover />\n`,
   'content/docs/part/start.mdx': `---\ntitle: Start\n---\n
 import GetProject from '../../../components/prose/GetProject.astro';\n\n<GetProject />\n\nA quorum is a majority.\n`,
   // The workflow runs in a checkout, where the book and the site's folder are the defaults.
@@ -59,7 +61,7 @@ test('the site works below a path, offers its PDF, and names the repository with
   });
   await t.test("the builds wouldn't fit into the site", () => {
     replaceFile(join(site, 'releases', 'all'), '');
-    truncateSync(join(site, 'releases', 'all'), 1.8 * 2 ** 30);
+    truncateSync(join(site, 'releases', 'all'), 1.9e9);
     assert.throws(pages.deploy, /allows 1 GB/);
   });
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { hash, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fetchComponent } from '../build.ts';
@@ -23,7 +23,8 @@ const sums = Object.fromEntries(Object.entries(FILES).map(([name, bytes]) => [na
 
 async function publisher(t: TestContext) {
   const folder = testFolder(t);
-  const served = (name: string) => join(folder, publishedName(name, sums[name]!));
+  // Spelled out, because servers have had these names since 1.0.0.
+  const served = (name: string) => join(folder, `${sums[name]!.slice(0, 16)}-${basename(name)}`);
   for (const [name, bytes] of Object.entries(FILES)) writeFileSync(served(name), bytes);
   const server = await fileServer(t, folder);
   process.env.KFS_RELEASES = `${server.url}/`;

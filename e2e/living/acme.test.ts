@@ -88,7 +88,7 @@ test "$(served)" = "$before"; say status
 printf %s "$CREDENTIALS" > "$KFS_PKI/acme/credentials"; ${run('acme-credentials')}
 job; retry is_new; say status
 
-job revoke; retry is_new; grep -c 'Certificate was revoked' jobs.log >&3
+job revoke; retry is_new; grep -c 'has been revoked' jobs.log >&3
 kill $pebble; wait $pebble || true; pebble
 job --renew-force; retry is_new
 

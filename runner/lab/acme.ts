@@ -37,7 +37,6 @@ const DNS_PORT = 5353;
 /** No other name server delegates to Knot, so lego asks it directly. */
 const resolverLines = ({ address, port }: NameServer): string => `LEGO_DNS_RESOLVERS=${address}:${port}
 LEGO_DNS_PROPAGATION_DISABLE_ANS=true
-LEGO_DNS_PROPAGATION_DISABLE_RNS=false
 `;
 
 export async function setAcme(paths: StatePaths, state: AcmeState, report?: Report): Promise<AcmeStatus> {

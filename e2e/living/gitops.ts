@@ -104,7 +104,7 @@ const badCommitAlertsOnce: Proof = (paths, signal) =>
       shell(
         paths,
         signal,
-        "sed -i 's/=Hello/=Half/; s/replicas:/replica:/' apps/greeting/*; push 'Make a mistake'",
+        "sed -i 's/=Hello/=Half/; s/replicas: 1/replicas: -1/' apps/greeting/*; push 'Make a mistake'",
       ),
     end: () => shell(paths, signal, 'revert'),
     says: /can't deploy: Kustomization flux-system\/apps: .*dry-run failed/,
@@ -145,7 +145,6 @@ before=$(claims); echo "$before"
 git rm --quiet apps/plain.yaml apps/notes.yaml apps/feeds/miniflux.yaml; push 'Remove the applications'
 gitops sync || true
 soon '! here get deployment miniflux'
-soon 'here get helmrelease notes | grep "Flux deletes no data"'
 test "$(claims)" = "$before"
 revert; gitops sync
 here wait helmrelease/notes --for=condition=Ready --timeout=6m
@@ -157,6 +156,7 @@ git rm --quiet apps/plain.yaml; push 'Remove the PVC'; here delete pvc plain; gi
     said,
     /^db-\d /m,
     /^notes /m,
+    /HelmRelease\/feeds\/notes.*deletes no data/,
     /Cluster\/feeds\/db.*deletes no data/,
     /feeds\/plain.*deletes no data/,
   );

@@ -84,6 +84,7 @@ ports:
   - { port: 6800-7568/tcp, holder: ceph-osd@<n>.service, is: "One of an OSD's ports, for clients, replication, or heartbeats." }
   - { port: 6800-7568/tcp, holder: ceph-mgr@$KFS_MACHINE.service, is: "Ceph's manager, to which the other daemons report." }
   - { port: 6800-7568/tcp, holder: ceph-mds@$KFS_MACHINE.service, is: "The metadata server of CephFS." }
+  - { port: 9283/tcp, holder: ceph-mgr@$KFS_MACHINE.service, is: "Ceph's metrics, from the manager's module prometheus." }
   - { port: 6443/tcp, holder: kube-apiserver.service, is: "The Kubernetes API." }
   - { port: 10257/tcp, holder: kube-controller-manager.service, is: "The controller manager's health and metrics." }
   - { port: 10259/tcp, holder: kube-scheduler.service, is: "The scheduler's health and metrics." }
@@ -123,6 +124,7 @@ directories:
   /etc/kfs: Digests of the binaries, and the settings of the book's scripts.
   /etc/kfs/alerts: The login for sending alerts.
   /etc/kfs/cluster.d: The tests of kfs-status that concern the whole cluster.
+  /etc/kfs/collector: The credentials with which metrics and logs are collected and sent.
   /etc/kfs/restic: The backup's password, and the login for its target.
   /etc/kfs/status.d: The tests of kfs-status, one in each file.
   /etc/kubernetes: The configuration of the control plane and the node.

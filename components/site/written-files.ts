@@ -1,6 +1,10 @@
 /** "Files": every file that a step writes, read from the steps themselves, so that no list of them can be wrong. */
-import { readSentFiles } from '../../runner/book/files.ts';
+import { posix } from 'node:path';
+import { effectsOf } from '../../runner/book/effects.ts';
 import type { Chapter, Manifest, Step } from '../../runner/book/manifest.ts';
+import { UNKNOWN } from '../../runner/book/shell/expand.ts';
+import { isBelow } from '../../runner/cluster/explain/claims.ts';
+import { lookUp, matcher, readNotes } from '../../runner/cluster/explain/notes.ts';
 
 /** Where on the page a step is. */
 export interface StepPlace {
@@ -10,27 +14,32 @@ export interface StepPlace {
   chapter: string;
 }
 
-export interface FileRow {
+export interface Directory {
   path: string;
-  /** `0644 root:root`; several where steps write it differently. */
-  rights: string[];
-  steps: StepPlace[];
+  purpose?: string;
+  /** A name that ends in `…` stands for a whole directory of the workstation. */
+  files: { name: string; steps: StepPlace[] }[];
 }
 
 export interface WrittenFiles {
-  machine: FileRow[];
-  workstation: FileRow[];
+  machine: Directory[];
+  workstation: Directory[];
 }
 
+/** What steps write elsewhere on a machine is data, or temporary. */
+const LASTING = ['/etc', '/usr', '/opt'];
+
 export function writtenFiles({ steps, chapters }: Pick<Manifest, 'steps' | 'chapters'>): WrittenFiles {
-  const machine = new Map<string, FileRow>();
-  const workstation = new Map<string, FileRow>();
-  for (const step of steps) {
-    const here = step.on === 'workstation' ? workstation : machine;
-    for (const file of step.files) add(here, file, placeOf(step, chapters));
-    for (const file of readSentFiles(step.text)) add(machine, file, placeOf(step, chapters));
-  }
-  return { machine: sorted(machine), workstation: sorted(workstation) };
+  const placed = (pathsOf: (step: Step) => string[]) =>
+    steps
+      .filter(({ exercise }) => !exercise)
+      .flatMap(step => [...new Set(pathsOf(step))].map(path => ({ path, place: placeOf(step, chapters) })));
+  return {
+    machine: byDirectory(placed(onMachines)),
+    workstation: byDirectory(
+      placed(({ on, files }) => (on === 'workstation' ? files.map(({ path }) => path) : [])),
+    ),
+  };
 }
 
 export function placeOf(step: Step, chapters: Chapter[]): StepPlace {
@@ -38,22 +47,39 @@ export function placeOf(step: Step, chapters: Chapter[]): StepPlace {
   return { step: step.id, href: `${step.page}/#step-${step.id}`, chapter: chapter?.title ?? step.chapter };
 }
 
-/** A step's own shell variable means nothing outside that step. */
-const OWN_VARIABLE = /\$(?:\{(?!KFS_)[^}]*\}|[a-z]\w*)/g;
-
-function add(rows: Map<string, FileRow>, file: Rights & { path: string }, place: StepPlace): void {
-  const path = file.path.replace(OWN_VARIABLE, '…');
-  const row = rows.get(path) ?? { path, rights: [], steps: [] };
-  const rights = rightsOf(file);
-  if (!row.rights.includes(rights)) row.rights.push(rights);
-  if (!row.steps.some(({ step }) => step === place.step)) row.steps.push(place);
-  rows.set(path, row);
+function onMachines({ text, on, variables }: Step): string[] {
+  const symbols = Object.fromEntries(variables.map(name => [name, `$${name}`]));
+  return effectsOf(text, on, symbols)
+    .flatMap(effect => {
+      if (effect.does === 'write' || effect.does === 'link') return [effect.path];
+      if (effect.does !== 'unpack') return [];
+      const names = effect.archive?.members.map(({ name }) => name) ?? [];
+      // Only the workstation could tell a directory from a file, so a bare word is taken for one.
+      return names.map(name => posix.join(effect.path, name, /^(\.|\w+)$/.test(name) ? '…' : ''));
+    })
+    .filter(path => isBelow(path, LASTING))
+    .map(path => path.replaceAll(UNKNOWN, '…'));
 }
 
-type Rights = { mode: string; owner: string; group: string };
+/** A unit's drop-ins stand beside the units, because a directory for each would only make the list longer. */
+const SPLIT = /^(.*?)\/((?:(?<=\/(?:system|network|system\.control|certs\.d)\/)[^/]+\/)?[^/]*)$/;
 
-const rightsOf = ({ mode, owner, group }: Rights): string =>
-  owner === '' ? mode : `${mode} ${owner}:${group}`;
+function byDirectory(written: { path: string; place: StepPlace }[]): Directory[] {
+  const { directories } = readNotes();
+  const fits = matcher({});
+  const split = written.map(({ path, place }) => {
+    const [, directory = '', name = path] = SPLIT.exec(path) ?? [];
+    return { directory, name, place };
+  });
+  return sorted(Map.groupBy(split, ({ directory }) => directory)).map(([path, inside]) => {
+    const purpose = lookUp(directories, fits, path);
+    const files = sorted(Map.groupBy(inside, ({ name }) => name));
+    return {
+      path,
+      ...(purpose && { purpose }),
+      files: files.map(([name, writes]) => ({ name, steps: writes.map(({ place }) => place) })),
+    };
+  });
+}
 
-const sorted = (rows: Map<string, FileRow>): FileRow[] =>
-  [...rows.values()].sort((a, b) => (a.path < b.path ? -1 : 1));
+const sorted = <T>(groups: Map<string, T>): [string, T][] => [...groups].sort(([a], [b]) => (a < b ? -1 : 1));

@@ -20,6 +20,7 @@ import { plantedIsFound, unexplained } from './explained.ts';
 import { inFreshLab } from './fresh-lab.ts';
 import { measuredIn } from './measured.ts';
 import { countStrayPackets, podsMountNas, strayPackets } from './outside.ts';
+import { stoppedServicesReturn, tracesWork } from './trace.ts';
 import { holds } from './trial.ts';
 
 /** The chapter in which everything is built, which takes most of an hour where nothing is cached. */
@@ -136,6 +137,8 @@ async function wholeBook(state: string, record: string, context: SuiteContext): 
       oneTest(
         await holds('no packet for the cluster has left it', signal, () => strayPackets(state, signal)),
       ),
+      await tracesWork(state, signal),
+      await stoppedServicesReturn(state, signal),
     );
     if (!watch) return again;
     const controls = await countControls(state);

@@ -4,8 +4,8 @@ import { UNKNOWN } from './shell/expand.ts';
 
 /** A file's contents: a text, a file of the workstation, or a download. */
 export type Source = { text: string } | { file: string } | { url: string };
-/** Without names, the archive has the whole directory. */
-export type Archive = { directory: string; names: string[] };
+/** What `tar --create` packs. The name `.` is the whole directory. */
+export type Archive = { members: { directory: string; name: string }[] };
 export type Input = Source | Archive;
 
 export type Effect =
@@ -36,11 +36,19 @@ export function effectsOfCall(call: Call): Effect[] {
   );
 }
 
-export function outputOfCall({ name, args }: Call): Input | undefined {
-  const { operands, value, has } = read(args, TAR);
-  if (name === 'cat' && args.length === 1 && args[0]!.startsWith('/')) return { file: args[0]! };
-  const directory = name === 'tar' && has('--create') && value('-C', '--directory');
-  return directory ? { directory, names: operands.filter(operand => operand !== '.') } : undefined;
+export function outputOfCall(call: Call): Input | undefined {
+  const { name, args } = call;
+  if (name === 'cat' && args.length === 1 && args[0] !== '-') return { file: absolute(args[0]!, call) };
+  if (name !== 'tar' || !args.includes('--create')) return undefined;
+  const members: Archive['members'] = [];
+  let { directory } = call.shell;
+  for (const arg of args
+    .join('\n')
+    .replace(/^(-C|--directory)\n/gm, '--directory=')
+    .split('\n'))
+    if (arg.startsWith('--directory=')) directory = posix.resolve(directory, arg.slice(arg.indexOf('=') + 1));
+    else if (!arg.startsWith('-')) members.push({ directory, name: arg });
+  return { members };
 }
 
 const absolute = (path: string, { shell }: Call): string =>
@@ -62,7 +70,6 @@ function read(args: string[], valued: string[] = []) {
   return { operands, value, has: (...names: string[]) => value(...names) !== undefined };
 }
 
-const TAR = ['-C', '--directory', '-f', '--file'];
 const computed = (path: string): Effect => ({ does: 'write', path });
 
 /** For `install`, `cp`, `mv`, and `ln`: each source with the path that it gets. */
@@ -85,7 +92,7 @@ function install({ args, input, shell }: Call): Effect[] {
     return {
       does: 'write',
       path,
-      ...(source && !('directory' in source) && { source }),
+      ...(source && !('members' in source) && { source }),
       ...(/^0\d{3}$/.test(mode) && { mode }),
       ...(user && group && { owner: `${user}:${group}` }),
     };
@@ -94,11 +101,14 @@ function install({ args, input, shell }: Call): Effect[] {
 
 function curl({ args, shell }: Call): Effect[] {
   const { operands, value, has } = read(args, ['-o', '--output']);
-  const url = operands.at(-1) ?? '';
-  const path = has('-O', '--remote-name') ? posix.basename(url) : value('-o', '--output');
-  if (!path) return [];
-  if (!url.includes(UNKNOWN)) shell.downloads.set(posix.basename(path), url);
-  return [computed(path)];
+  const urls = has('--remote-name-all') ? operands : operands.slice(-1);
+  return urls.flatMap(url => {
+    const path = has('-O', '--remote-name', '--remote-name-all')
+      ? posix.basename(url)
+      : value('-o', '--output');
+    if (path && !url.includes(UNKNOWN)) shell.downloads.set(posix.basename(path), url);
+    return path ? [computed(path)] : [];
+  });
 }
 
 function systemctl({ args }: Call): Effect[] {
@@ -141,9 +151,9 @@ const PROGRAMS: Record<string, (call: Call) => Effect[]> = {
   ln: ({ args }) => copies(read(args, ['-t'])).map(([target, path]) => ({ does: 'link', path, target })),
   rm: ({ args }) => read(args).operands.map(path => ({ does: 'remove', path })),
   tar: ({ args, input }) => {
-    const { has, value } = read(args, TAR);
+    const { has, value } = read(args, ['-C', '--directory', '-f', '--file']);
     if (!has('--extract', '-x')) return [];
     const path = value('-C', '--directory') ?? '.';
-    return [{ does: 'unpack', path, ...(input && 'directory' in input && { archive: input }) }];
+    return [{ does: 'unpack', path, ...(input && 'members' in input && { archive: input }) }];
   },
 };

@@ -1,4 +1,5 @@
 /** What a step leaves on a machine, read from its text: it follows variables, loops, functions, pipes, and ssh. */
+import { posix } from 'node:path';
 import { type Call, type Effect, effectsOfCall, type Input, outputOfCall } from './effects-of-programs.ts';
 import { expandDocument, expandValue, expandWord, type Scope, UNKNOWN } from './shell/expand.ts';
 import { parseShell } from './shell/parse.ts';
@@ -37,7 +38,10 @@ function inNewShell(
   const variables = Object.fromEntries(
     Object.entries(outer.variables).filter(([name]) => /^KFS_/.test(name)),
   );
-  const shell = { directory: '/home', downloads: new Map<string, string>() };
+  const shell = {
+    directory: (outer.host === 'workstation' && variables.KFS_HOME) || '/home',
+    downloads: new Map<string, string>(),
+  };
   visitScript(parseShell(text), { ...outer, text, variables, args: [], shell, functions: new Map() });
 }
 
@@ -75,7 +79,10 @@ function inputOf({ redirects }: Command, context: Context): Input | undefined {
       : expandDocument(hereDocument.body, context)
     : expandValue(target.raw, context);
   if (value.includes(UNKNOWN) || operator === '<<-') return undefined;
-  if (operator === '<') return context.host === 'workstation' ? { file: value } : undefined;
+  if (operator === '<')
+    return context.host === 'workstation'
+      ? { file: posix.resolve(context.shell.directory, value) }
+      : undefined;
   return { text: operator === '<<<' ? `${value}\n` : value };
 }
 

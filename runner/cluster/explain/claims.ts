@@ -94,11 +94,15 @@ function remembered(): (version: Version) => PlacedEffect[] {
 }
 
 function unpacked(into: string, archive: Archive | undefined): Effect[] {
-  if (!archive) return [];
-  const { directory, names } = archive;
-  return (names.length > 0 ? names : ['.'])
-    .flatMap(name => filesAt(directory, name))
-    .map(name => ({ does: 'write', path: posix.join(into, name), source: { file: join(directory, name) } }));
+  return (archive?.members ?? []).flatMap(({ directory, name }) =>
+    filesAt(directory, name).map(
+      (file): Effect => ({
+        does: 'write',
+        path: posix.join(into, file),
+        source: { file: join(directory, file) },
+      }),
+    ),
+  );
 }
 
 function filesAt(directory: string, name: string): string[] {
@@ -127,8 +131,12 @@ export const expectedIn = ({ contents }: Claim): Expected | undefined =>
 /** The claims that can still be true, the most likely first: what ran last, then what may have been run by hand. */
 export function standingClaims(claims: Claim[] = []): Claim[] {
   const since = Math.max(...claims.filter(isDecisive).map(({ order }) => order!));
+  const lastRunOf = ({ step }: Claim) => {
+    const orders = claims.flatMap(one => (one.step === step ? (one.order ?? []) : []));
+    return orders.length > 0 ? Math.max(...orders) : undefined;
+  };
   return claims
-    .filter(({ order }) => order === undefined || order >= since)
+    .filter(claim => (claim.order ?? (claim.by === 'ignition' ? -1 : lastRunOf(claim)) ?? since) >= since)
     .toReversed()
     .toSorted((a, b) => (b.order ?? -3) - (a.order ?? -3));
 }

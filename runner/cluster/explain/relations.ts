@@ -35,7 +35,7 @@ function statedIn({ text = '' }: FileItem, isDebians: boolean): string | undefin
     ?.replace(/^# /gm, '')
     .replace(/\s+/g, ' ')
     .split(/(?<=\w\.) /)[0];
-  return description ?? sentence?.trim();
+  return description ? `Defines the unit “${description}”.` : sentence?.trim();
 }
 
 function mentionedIn({ name, text = '' }: FileItem, names: Set<string>): string[] {

@@ -28,6 +28,12 @@ export interface Fact {
   values: Value[];
 }
 
+const ADDRESSES: Record<string, string> = {
+  '0.0.0.0': 'all',
+  '::': 'all',
+  '127.0.0.1': '127.0.0.1 (loopback)',
+};
+
 export function factsOf(item: Item, machine: ExplainedMachine): Fact[] {
   const named = (names: (string | undefined)[] = []): Value[] =>
     names.flatMap(name => (name ? [{ text: name, item: name }] : []));
@@ -52,7 +58,7 @@ export function factsOf(item: Item, machine: ExplainedMachine): Fact[] {
   } else if (item.kind === 'port')
     Object.assign(rows, {
       'Held by': item.holders.length > 0 ? named(item.holders) : 'the kernel',
-      Addresses: item.addresses.join(', '),
+      Addresses: [...new Set(item.addresses.map(address => ADDRESSES[address] ?? address))].join(', '),
       'Set in': named(item.uses),
     });
   else if (item.kind === 'unit')
@@ -145,7 +151,7 @@ export function summaryOf(machine: ExplainedMachine): { headline: string; counts
         ? `The book accounts for every file, port, and unit of ${machine.machine}.`
         : `The book can’t account for ${counted(findings, 'thing')} on ${machine.machine}.`,
     counts:
-      `${count('file')}, ${count('port')}, ${count('unit')}, and ${count('process')}. ` +
-      `The contents of ${counted(uncompared.length, 'file')} can’t be compared.`,
+      `${count('port')}, ${count('unit')}, ${count('process')}, and ${count('file')}, mostly in /etc, /usr/local, and /opt. ` +
+      `Not compared: ${counted(uncompared.length, 'file')}.`,
   };
 }

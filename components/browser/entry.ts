@@ -102,6 +102,7 @@ function addFurniture(): void {
 function runnerLinks(): HTMLElement {
   const links: [string, string][] = [
     ['/cluster/', 'Cluster'],
+    ['/machine/', 'Machine'],
     ['/progress/', 'Progress'],
     ['/plan/', 'Plan'],
     ['/certificates/', 'Certificates'],

@@ -93,9 +93,14 @@ ports:
   - { port: 10250/tcp, holder: kubelet.service, is: "The kubelet's API, for logs, exec, and metrics." }
   - { port: 10249/tcp, holder: kube-proxy.service, is: "kube-proxy's metrics." }
   - { port: 10256/tcp, holder: kube-proxy.service, is: "kube-proxy's health check." }
+  - port: 30000-32767/tcp
+    holder: kube-proxy.service
+    is: The healthCheckNodePort of a LoadBalancer Service, which tells whether this node has one of its pods.
   - { port: 9080/tcp, holder: kube-system/kube-network-policies-<id>, is: "Metrics of the daemon that enforces NetworkPolicies." }
-  - { port: 7946/tcp, holder: metallb-system/<id>, is: "MetalLB's speakers find out which of them are alive." }
-  - { port: 7946/udp, holder: metallb-system/<id>, is: "MetalLB's speakers find out which of them are alive." }
+  - { port: 7946/tcp, holder: metallb-system/metallb-speaker-<id>, is: "MetalLB's speakers find out which of them are alive." }
+  - { port: 7946/udp, holder: metallb-system/metallb-speaker-<id>, is: "MetalLB's speakers find out which of them are alive." }
+  - { port: 9120/tcp, holder: metallb-system/metallb-speaker-<id>, is: "The metrics of MetalLB's speaker." }
+  - { port: 17472/tcp, holder: metallb-system/metallb-speaker-<id>, is: "The health check of MetalLB's speaker." }
   - { port: 53/tcp, holder: "{names,dhcp}.service", is: "DNS for your devices." }
   - { port: 53/udp, holder: "{names,dhcp}.service", is: "DNS for your devices." }
   - { port: 1024-65535/udp, holder: "{names,dhcp}.service", is: "dnsmasq awaits an upstream server's response on a random port." }
@@ -113,9 +118,9 @@ directories:
   /etc: The configuration of this machine.
   /etc/alternatives: Debian's choices among programs with the same job.
   /etc/ceph: Where Ceph's monitors are, and this machine's keys for them.
-  /etc/chrony: Time synchronization.
+  /etc/chrony{,/sources.d}: Time synchronization.
   /etc/cni{,/net.d}: How containerd connects a pod to the network.
-  /etc/containerd: The container runtime's configuration.
+  /etc/containerd{,/conf.d}: The container runtime's configuration.
   /etc/containerd/certs.d{,/*}: Where containerd pulls images from.
   /etc/dnsmasq: DNS and DHCP for your network.
   /etc/etcd: etcd's membership, and the settings of its client.

@@ -14,13 +14,17 @@ export interface TreeNode {
 
 const GROUPS = { port: 'Ports', unit: 'Units', process: 'Processes' } as const;
 
+const CONTAINER_ID = /([0-9a-f]{8})[0-9a-f]{56}/;
+
 export function treeOf(items: Item[]): TreeNode[] {
   const files = items.filter(({ kind }) => kind === 'file');
   const groups = Object.entries(GROUPS).map(([kind, label]) =>
     branch(
       label,
       label,
-      items.filter(item => item.kind === kind).map(item => leaf(item, item.name)),
+      items
+        .filter(item => item.kind === kind)
+        .map(item => leaf(item, item.name.replace(CONTAINER_ID, '$1…'))),
     ),
   );
   return [...entriesOf('', files).map(node => ({ ...node, label: `/${node.label}` })), ...groups].filter(

@@ -44,7 +44,7 @@ export function claimsOn(machine: string, versions: Version[], { manifest, plan,
     removed: [],
     chmodded: [],
   };
-  const today = environmentOf(plan, paths, { on: 'all' }, machine);
+  const today = environmentOf(plan, paths, { on: 'workstation' }, machine);
   const effectsIn = remembered();
   for (const version of versions) {
     const { step, subject, run, isToday } = version;

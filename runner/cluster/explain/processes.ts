@@ -64,7 +64,8 @@ function inUnit(
   const isLogin =
     cgroup.startsWith('/user.slice/') || notes.units.some(one => one.login && fits(one.name, unit.name));
   if (isLogin) return { verdict: 'process-login', ...common };
-  const { origin, purpose } = unit;
+  const { origin } = unit;
+  const purpose = binary?.purpose ?? unit.purpose;
   return {
     verdict: 'process',
     ...common,

@@ -58,6 +58,9 @@ export function addReadFiles(units: UnitItem[], files: FileItem[]): void {
     const own = unit.uses ?? [];
     const named = namedBy(own);
     const further = namedBy(named.filter(name => isAccountedFor(byName.get(name)!)));
+    // A description such as “etcd” only repeats the name.
+    const binary = byName.get(`/usr/local/bin/${unit.purpose}`);
+    if (binary?.purpose) unit.purpose = binary.purpose;
     unit.uses = [...new Set([...own, ...named, ...further])];
   }
 }

@@ -17,7 +17,7 @@ const NAMESPACE = 'public-pull';
 
 /** The node learns of the CA as it does of the public ones, so nothing of containerd is changed or restarted. */
 const CA_FILE = '/usr/local/share/ca-certificates/public-pull.crt';
-const FORGET = `rm --force ${CA_FILE} /etc/ssl/certs/public-pull.pem; update-ca-certificates`;
+const FORGET = `rm --force ${CA_FILE}; find /etc/ssl/certs -xtype l -delete; update-ca-certificates`;
 
 /** Rejects if the node pulls before it trusts the CA, or fails afterwards. It uses the plan's last node. */
 export async function pullsPublicImage(state: string, signal: AbortSignal): Promise<string[]> {

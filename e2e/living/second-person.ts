@@ -27,7 +27,7 @@ function sceneOf(state: string, signal: AbortSignal) {
       const { all, exitCode } = await execa(argv[0]!, [...argv.slice(1), ...rest], options);
       return `${all}\nstatus ${exitCode}`;
     };
-  const plain = join(paths.mirror, 'kubernetes', plan.versions.kubernetes, 'amd64/kubectl');
+  const plain = join(paths.mirror, 'kubernetes', plan.versions.kubernetes!, 'amd64/kubectl');
   return {
     home,
     paths,

@@ -2,6 +2,7 @@
  * Somebody else's access to one namespace. Each grant is a ServiceAccount with a name that is never used again, and one
  * token. Unlike a client certificate, the token becomes invalid when the account is deleted.
  */
+import { randomBytes } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -129,7 +130,8 @@ async function remove({ kubectl, paths }: Cluster, { account, namespace }: Grant
 async function createAccount(kubectl: Kubectl, { person, namespace }: AccessRequest): Promise<Grant> {
   const uid = await kubectl(['get', 'namespace', namespace, '--output=jsonpath={.metadata.uid}']);
   const metadata = {
-    generateName: accountPrefix(person),
+    // The book's policy for default accounts refuses `generateName`.
+    name: accountPrefix(person) + randomBytes(4).toString('hex'),
     labels: { 'kfs/grant': 'true' },
     annotations: { 'kfs/person': person, 'kfs/namespace': namespace },
     ownerReferences: [{ apiVersion: 'v1', kind: 'Namespace', name: namespace, uid }],

@@ -25,7 +25,7 @@ test('every name gives an account whose name fits into a label', () => {
   };
   for (let round = 0; round < 1000; round++) {
     const name = Array.from({ length: below(100) }, () => letters[below(letters.length)]).join('');
-    assert.match(accountPrefix(name), /^[a-z0-9][-a-z0-9]{0,56}-$/, name);
+    assert.match(accountPrefix(name), /^[a-z0-9][-a-z0-9]{0,53}-$/, name);
   }
 });
 

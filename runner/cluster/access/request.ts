@@ -50,7 +50,7 @@ export function readPerson(text: string): string {
 export const isSamePerson = (one: string, other: string): boolean =>
   one.toLowerCase() === other.toLowerCase();
 
-/** What the audit log shows of the name. It needn't be unique, because the API server appends random letters. */
+/** What the audit log shows of the name. It needn't be unique, because random characters follow. */
 export function accountPrefix(person: string): string {
   const plain = person.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
   const words = plain.slice(0, 40).match(/[a-z0-9]+/g) ?? ['person'];

@@ -34,9 +34,9 @@ With --for, the file contains a token for one namespace, and replaces that
 person's earlier one. The quota belongs to the namespace, and stays as it is
 unless you name new amounts.
 
-  kfs kubeconfig --for Anna --namespace hello --expires 30d
+  kfs kubeconfig --for NAME --namespace hello --expires 30d
   kfs kubeconfig --list
-  kfs kubeconfig --revoke Anna`;
+  kfs kubeconfig --revoke NAME`;
 
 type Flags = Partial<Typed> & { list?: boolean; revoke?: string };
 
@@ -77,7 +77,7 @@ export function register(cli: Command): void {
 
 function refuseStrayWords(flags: Flags, named?: string): void {
   const person = flags.for ?? flags.revoke;
-  // In `--for Anna Berg`, the surname would be the file.
+  // In `--for FIRST LAST`, the surname would be the file.
   const isSurname = flags.for !== undefined && !/[./]|config/.test(named ?? '.');
   if (named !== undefined && (flags.list || flags.revoke !== undefined || isSurname))
     throw new KfsError('usage', `kfs can't tell what ${named} means here`, {

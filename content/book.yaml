@@ -338,6 +338,9 @@ parts:
           - slug: applications-drills
             title: Rolling updates under load
             ends: Updates drop no requests, and the application has survived a power failure.
+          - slug: applications-charts
+            title: Popular charts and other users
+            ends: You know what well-known charts need here, and how to share a namespace.
           - slug: applications-conformance
             title: Gateway API conformance
             ends: Your build of Traefik has passed the Gateway API's tests for HTTP.

@@ -311,6 +311,11 @@ Fencing:
     Making sure that an unreachable machine can no longer write, before another one takes over its data.
   see: [Blocklist, Split brain]
 
+Flux:
+  text: >-
+    A set of controllers for GitOps. They fetch a Git repository, and apply its manifests and Helm charts.
+  see: [GitOps, Kustomize, SOPS]
+
 fsync:
   text: >-
     The system call that writes a file to disk and waits until the disk has confirmed it. Only data that was written
@@ -448,6 +453,12 @@ Kubelet:
   text: >-
     The agent on each node that starts the node's pods, monitors them, and reports their status to the API server.
   see: [Node, Pod]
+
+Kustomize:
+  also: [kustomization]
+  text: >-
+    A tool, built into kubectl, that assembles and patches manifests as a file named kustomization.yaml describes.
+  see: [Manifest, Flux]
 
 Lab:
   text: >-
@@ -716,7 +727,7 @@ Quorum:
   see: [Member, Split brain]
 
 Quota:
-  also: [quotas]
+  also: [quotas, ResourceQuota, ResourceQuotas]
   text: >-
     A limit on how much a directory, a namespace, or a database may contain.
 
@@ -866,6 +877,12 @@ Snapshot:
     A copy of the state at one moment. For etcd, it's a file. For a CephFS directory, it's a directory in `.snap`.
   see: [etcd, Ceph]
 
+SOPS:
+  text: >-
+    A tool that encrypts the values in a YAML file and leaves its structure readable, so that a Secret can be kept in
+    Git.
+  see: [Secret, Flux]
+
 Split brain:
   also: [split-brain]
   text: >-
@@ -938,6 +955,12 @@ Term:
     In etcd, the time from one election of a leader to the next. Terms are numbered, so members recognize a
     replaced leader by its old number.
   see: [etcd, Member, Quorum]
+
+Time series:
+  text: >-
+    The values of one metric with one set of labels over time. A collector adds a value each time it scrapes the
+    metric, which means reading it over HTTP.
+  see: [PromQL, VictoriaMetrics]
 
 TLS:
   text: >-

@@ -40,9 +40,11 @@ procedures:
 routes:
   - name: see-it-work
     title: See it work
-    about: The lab builds a cluster on this computer, until a pod responds. The first time, add an hour or more to build the software.
+    about: The lab builds a cluster on this computer, and you trace a `kubectl apply` through it. The first time, add an hour or more to build the software.
     has: [one-machine]
     to: node-by-name
+    ending:
+      { title: Trace your cluster, page: overview/how-kubernetes-works, anchor: trace-your-own-cluster, command: kfs trace }
     lab: true
     allow: 20m
   - name: home-server
@@ -81,6 +83,13 @@ equivalent:
   # ceph-lvm-locks, which enables the monitor that earlier images enabled themselves
   812bf12c0f6277e34b956a2dc4e0576e3682ddce29666f414175beea55a3d61e: 4a913d1200c3114a070af9c8d21dcb7ef077b238475557b9febb1c939f8df539
 parts:
+  - slug: overview
+    title: Overview
+    numbered: false
+    chapters:
+      - slug: how-kubernetes-works
+        title: How Kubernetes works
+        ends: You have seen what each component does, and why none of them needs an order.
   - slug: before
     title: Before you start
     chapters:

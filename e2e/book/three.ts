@@ -11,6 +11,7 @@ import { longApiPauses, measuredIn } from './measured.ts';
 import { countStrayPackets, strayPackets } from './outside.ts';
 import { addMachines } from './power-on.ts';
 import { shortestWay } from './shortest-way.ts';
+import { tracesWork } from './trace.ts';
 import { holds } from './trial.ts';
 
 const SECOND_AND_THIRD = ['n2', 'n3'];
@@ -61,6 +62,7 @@ export const threeSuite: Suite = {
         () => writeRecord(state, record, signal),
         () => runBook(state, [...again, '--twice', '--no-save'], signal),
         () => apiWasThere(record, signal),
+        () => tracesWork(state, signal),
         ...staysSafe(state, signal),
       ]);
     }),

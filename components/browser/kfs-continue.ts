@@ -1,6 +1,6 @@
 /** On the cover: once the reader has run a step, "Begin" becomes "Continue", with a link to Progress. */
 import { h, setText, show } from './dom.ts';
-import { hasBegun, hrefOf, standing, standingSentence } from './standing.ts';
+import { endOf, hasBegun, hrefOf, standing, standingSentence } from './standing.ts';
 import { store } from './store.ts';
 
 export class KfsContinue extends HTMLElement {
@@ -22,8 +22,9 @@ export class KfsContinue extends HTMLElement {
     const now = standing();
     const first = this.querySelector<HTMLAnchorElement>('a.first');
     if (!now || !first || !hasBegun(now)) return;
-    first.href = now.next ? hrefOf(now.next) : '/progress/';
-    setText(first, now.next ? `Continue: ${now.next.title}` : 'No step is left to do');
+    const end = now.route?.ending ? endOf(now) : { href: '/progress/', title: 'No step is left to do' };
+    first.href = now.next ? hrefOf(now.next) : end.href;
+    setText(first, now.next ? `Continue: ${now.next.title}` : end.title);
     setText(this.#progress, `Progress: ${standingSentence(now)}`);
     show(this.#progress, true);
   }

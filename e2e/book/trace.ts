@@ -60,7 +60,7 @@ async function continues(lab: TracedLab, component: string, id: string): Promise
 async function interrupted(lab: TracedLab, signal: 'SIGINT' | 'SIGKILL', flags: string[]): Promise<string[]> {
   const trace = lab.start(...flags);
   let namespace: string | undefined;
-  while (!namespace && trace.exitCode === null) {
+  while (!namespace && trace.nodeChildProcess.exitCode === null) {
     const deployed = await lab.kubectl('get', 'deployments', '--all-namespaces', '--no-headers');
     namespace = (await lab.namespaces()).find(name => deployed.includes(name));
   }

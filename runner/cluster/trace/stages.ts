@@ -83,7 +83,7 @@ function request(facts: Facts): Stage[] {
       lane: 'API server',
       after: 'authorization',
       title: 'It inspects the Deployment',
-      text: 'Admission controllers can change or reject an object before it’s stored. None of them objects, so they log nothing.',
+      text: 'Admission controllers can change or reject an object before it’s stored. Here, all of them agree, which leaves no line in a log.',
       step: 'control-admission',
     },
     {
@@ -127,7 +127,7 @@ function controlPlane(facts: Facts): Stage[] {
       id: 'replicaset',
       after: 'stored',
       title: 'A controller creates a ReplicaSet',
-      text: 'The Deployment controller watches the API, and sees a Deployment without a ReplicaSet. It creates one, which stands for this version of your web server.',
+      text: 'Controllers are programs that watch the API for work. This one sees your new Deployment and creates a ReplicaSet, which keeps count of the copies.',
       line: facts.write('create replicasets')?.line ?? replicaSet?.line,
       marks: REQUEST,
       change: changeOf(replicaSet, [owner, 'spec.replicas']),
@@ -139,7 +139,7 @@ function controlPlane(facts: Facts): Stage[] {
       id: 'pod',
       after: 'replicaset',
       title: 'Another controller creates a pod',
-      text: 'The ReplicaSet controller wants one pod and counts none, so it creates one. So far, the pod is only a record in etcd, and belongs to no machine.',
+      text: 'Each copy of your web server runs as a pod. The ReplicaSet controller wants one and counts none, so it creates one, which so far is only a record in etcd.',
       line: facts.write('create pods')?.line ?? pod?.line,
       marks: REQUEST,
       change: changeOf(pod, [owner, 'status.phase']),
@@ -153,7 +153,7 @@ function controlPlane(facts: Facts): Stage[] {
       after: 'pod',
       watched: true,
       title: 'The scheduler chooses a node',
-      text: `The scheduler watches for pods without a node, which is a machine that runs pods. It finds room on ${facts.node ?? 'one'}, and only writes that name into the pod.`,
+      text: `A node is a machine that runs pods, and the scheduler watches for pods without one. It finds room on ${facts.node ?? 'one'}, and only writes that name into the pod.`,
       step: 'control-scheduler-unit',
       unit: 'kube-scheduler.service',
       line: facts.write('create pods/binding')?.line ?? bound?.line,
@@ -166,6 +166,7 @@ function controlPlane(facts: Facts): Stage[] {
 }
 
 function node(facts: Facts): Stage[] {
+  const name = facts.node ?? 'its node';
   const pod = (path: string, wanted?: string) => facts.version('Pod', path, wanted);
   const container = /\w+$/.exec(facts.value('Pod', 'status.containerStatuses.0.containerID') ?? '')?.[0];
   const [pulled] = facts.events('reason', 'Pulled');
@@ -179,12 +180,12 @@ function node(facts: Facts): Stage[] {
       after: 'binding',
       watched: true,
       title: 'The kubelet sees its new pod',
-      text: 'Each node has an agent, the kubelet, which watches for pods with its node’s name. It asks the container runtime, containerd, to prepare a sandbox for this one.',
+      text: 'Each node has an agent, the kubelet, which watches for pods with its node’s name. It asks the container runtime, containerd, to prepare a place for this one, its sandbox.',
       step: 'node-kubelet',
       unit: 'kubelet.service',
       line: facts.onNode('containerd', 'RunPodSandbox', facts.pod) ?? pod('status.startTime')?.line,
       marks: [/RunPodSandbox for \S+/, field('startTime')],
-      awaited: `the kubelet on ${facts.node ?? 'the node'} to start the pod`,
+      awaited: `the kubelet on ${name} to start the pod`,
     },
     {
       ...RUNTIME,
@@ -235,7 +236,7 @@ function node(facts: Facts): Stage[] {
         facts.onNode('containerd', 'StartContainer', container, 'returns successfully') ??
         facts.events('reason', 'Started')[0]?.line,
       marks: [/StartContainer for \\"\w{12}/, /returns successfully/, field('message')],
-      summary: { of: 'Pod', text: `started on ${facts.node}` },
+      summary: { of: 'Pod', text: `started on ${name}` },
       awaited: 'containerd to start the container',
     },
     {
@@ -244,7 +245,7 @@ function node(facts: Facts): Stage[] {
       to: 'Your pod',
       after: 'container',
       title: 'The kubelet tests the web server',
-      text: 'A running process may not be able to serve yet, so the kubelet sends it a request, the readiness probe. It logs only the probes that fail.',
+      text: 'A running process may not be able to serve yet, so the kubelet sends it a request, the readiness probe. It reports only the probes that fail.',
       step: 'node-kubelet',
     },
     {
@@ -258,7 +259,7 @@ function node(facts: Facts): Stage[] {
       line: facts.write('patch pods/status', patch => valueAt(patch, READY) === 'True')?.line ?? ready?.line,
       marks: [field('username'), field('subresource'), /"status":"True","type":"Ready"/],
       change: changeOf(ready, ['status.phase', 'status.podIP', READY], pod('spec.nodeName')),
-      summary: { of: 'Pod', text: `ready on ${facts.node}` },
+      summary: { of: 'Pod', text: `ready on ${name}` },
       awaited: 'the kubelet to report the pod as ready',
     },
   ];

@@ -1,0 +1,15 @@
+/** Where the book builds each component of a trace. */
+import { outline, steps } from 'virtual:book';
+import { merge } from '../../runner/cluster/trace/merge.ts';
+import type { StepLinks } from '../browser/trace/card.ts';
+import { RECORDINGS } from './recordings.ts';
+
+const base = import.meta.env.BASE_URL.replace(/\/$/, '');
+const pages = outline.parts.flatMap(part => part.chapters.flatMap(chapter => [chapter, ...chapter.pages]));
+
+export const links: StepLinks = Object.fromEntries(
+  merge(RECORDINGS.apply).events.flatMap(({ step }) => {
+    const page = pages.find(({ slug }) => steps[step]?.startsWith(`${slug}/#`));
+    return page ? [[step, { href: `${base}/${steps[step]}`, title: page.title }]] : [];
+  }),
+);

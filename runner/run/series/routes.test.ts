@@ -1,5 +1,6 @@
 /** The routes of the real book, in the engine's order and without machines. */
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { compileBook } from '../../book/compile.ts';
 import { routeNamed } from '../../book/routes.ts';
@@ -40,6 +41,11 @@ for (const [index, { name }] of routes.entries())
 test('a short route has its goal, and neither drills nor lessons that it can do without', () => {
   const [quick, home] = [routeNamed(manifest, 'see-it-work'), routeNamed(manifest, 'home-server')];
   assert.equal(quick.steps.at(-1), 'node-by-name');
+  const { page, anchor } = quick.ending!;
+  const ending = readFileSync(`${CHECKOUT}/content/docs/${page}.mdx`, 'utf8');
+  assert.match(ending, new RegExp(`^## ${anchor.replaceAll('-', ' ')}$`, 'im'));
+  for (const id of ['control-kubectl', 'control-audit', 'etcd-client', 'node-proxy', 'node-dns'])
+    assert.ok(quick.steps.includes(id), `kfs trace needs ${id}`);
   for (const id of ['apps-news', 'backup-first', 'alerts-timer']) assert.ok(home.steps.includes(id), id);
   for (const page of ['renewal', 'upgrades', 'restoring-everything', 'the-year'])
     assert.ok(home.pages.includes(`living-with-it/${page}`), page);

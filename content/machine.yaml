@@ -160,6 +160,15 @@ directories:
   /usr/local: Software that the book has installed.
   /usr/local/bin: The binaries that you built from source.
   /usr/local/sbin: The book's scripts.
+  /efi: The EFI system partition, with the boot loader and the kernel.
+  /var/lib/etcd: etcd's data, on a partition of its own.
+  /var/lib/etcd-snapshots: The scheduled snapshots of etcd.
+  /var/lib/containerd: Container images and the containers' own files, on a partition of their own.
+  /var/lib/kubelet: The kubelet's state and certificates, and the pods' volumes.
+  /var/lib/ceph: The state and the keys of Ceph's daemons.
+  /var/lib/shared: CephFS, which all machines mount.
+  /var/lib/registry: The registry's images.
+  /var/log/pods: The pods' logs.
 
 purposes:
   /etc/hostname: The machine's name.

@@ -288,10 +288,11 @@ test('a pod may have a port of the machine only if its step says so', async t =>
 
 test('a file elsewhere is looked at when it is asked for, also through a linked directory', async t => {
   const cluster = await shop(t);
-  cluster.root.write('/var/lib/shop/data', PASSWORD);
-  cluster.root.link('/data', 'var/lib/shop');
+  cluster.root.write('/var/lib/etcd/data', PASSWORD);
+  cluster.root.link('/data', 'var/lib/etcd');
   const { findings, item, sent } = await cluster.explain('/data/../data/data');
   assert.deepEqual(findings, {});
-  assert.equal(item('/var/lib/shop/data').verdict, 'outside');
+  assert.equal(item('/var/lib/etcd/data').verdict, 'outside');
+  assert.match(item('/var/lib/etcd/data').purpose ?? '', /^\/var\/lib\/etcd: etcd's data/);
   assert.ok(!sent.includes(PASSWORD));
 });

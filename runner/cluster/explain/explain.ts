@@ -51,7 +51,7 @@ function claimsFor(question: Question): Claims {
   const names = plan.machines.map(({ name }) => name);
   if (!names.includes(machine))
     throw new KfsError('usage', `the plan has no machine ${machine}`, {
-      next: `name one of ${names.join(', ')} first, as in \`kfs explain ${names[0]} /etc/hosts\``,
+      next: `begin with a machine (${names.join(', ')}), as in \`kfs explain ${names[0]} /etc/hosts\``,
     });
   const journal = readJournal(paths);
   try {

@@ -14,6 +14,11 @@ export function describeFiles(
   { notes, fits, origins }: Scene,
 ): void {
   const names = new Set(files.map(({ name }) => name));
+  const nearestDirectory = (path: string): string | undefined => {
+    if (path === '/') return undefined;
+    const purpose = lookUp(notes.directories, fits, path);
+    return purpose ? `${path}: ${purpose}` : nearestDirectory(posix.dirname(path));
+  };
   for (const file of files) {
     if (['foreign', 'directory', 'installed'].includes(file.verdict)) continue;
     const isDebians = origins.list[file.origin ?? -1]?.by === 'package';
@@ -21,9 +26,16 @@ export function describeFiles(
       file.withheld === 'binary' && !isDebians ? binaries.get(posix.basename(file.name)) : undefined;
     const purpose =
       file.purpose ?? lookUp(notes.purposes, fits, file.name) ?? own ?? statedIn(file, isDebians);
+    const place = file.verdict === 'outside' ? nearestDirectory(file.name) : undefined;
     const readBy = lookUp(notes.readers, fits, file.name);
     const uses = isDebians ? [] : mentionedIn(file, names);
-    Object.assign(file, purpose && { purpose }, readBy && { readBy }, uses.length > 0 && { uses });
+    Object.assign(
+      file,
+      place && { purpose: place },
+      purpose && { purpose },
+      readBy && { readBy },
+      uses.length > 0 && { uses },
+    );
   }
 }
 
@@ -35,7 +47,7 @@ function statedIn({ text = '' }: FileItem, isDebians: boolean): string | undefin
     ?.replace(/^# /gm, '')
     .replace(/\s+/g, ' ')
     .split(/(?<=\w\.) /)[0];
-  return description ? `Defines the unit “${description}”.` : sentence?.trim();
+  return description ? `A systemd unit: ${description}` : sentence?.trim();
 }
 
 function mentionedIn({ name, text = '' }: FileItem, names: Set<string>): string[] {

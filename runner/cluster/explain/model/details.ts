@@ -132,8 +132,8 @@ export function commandsFor(item: Item, { machine, origins }: ExplainedMachine):
     ...(canRead
       ? [['To read it', `ssh -F "$KFS_SSH_CONFIG" ${machine} sudo less ${item.name}`] as const]
       : []),
-    ...(origin?.by === 'step'
-      ? [['To restore it', `kfs run ${origin.name} --force --on ${machine}`] as const]
+    ...(origin?.by === 'step' && origin.href?.endsWith(`#step-${origin.name}`)
+      ? [['To rewrite it', `kfs run ${origin.name} --force --on ${machine}`] as const]
       : []),
   ].map(([label, text]) => ({ label, values: [{ text: printable(text) }] }));
 }

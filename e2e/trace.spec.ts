@@ -69,7 +69,7 @@ test('on paper, a still picture and a list take the place of the player', async 
   const apply = figure(page, 'One apply');
   await expect(apply.locator('.trace-player')).toBeHidden();
   await expect(apply.locator('.trace-still .trace-dot:visible')).toHaveCount(20);
-  await expect(apply.locator('.trace-list li').last()).toBeVisible();
+  await expect(page.locator('.trace-list li').nth(19)).toBeVisible();
 });
 
 test("the runner says why it can't trace", async ({ page, runner }) => {

@@ -93,7 +93,7 @@ function outageOf(stage: Stage, facts: Facts, reached: Stage[]): Entry[] {
     lane,
     ...(after && { after }),
     title: `Nothing happens: ${name} is stopped`,
-    text: `No other component does its work, and none reports an error. Your objects stay in etcd, and wait for ${stage.awaited}.`,
+    text: `No other component takes over, and none reports an error. Your objects stay in etcd, and wait for ${stage.awaited}.`,
     evidence: quote(stopped, [/\w+$/]),
     step,
   };
@@ -104,7 +104,7 @@ function outageOf(stage: Stage, facts: Facts, reached: Stage[]): Entry[] {
     lane,
     after: wait.id,
     title: `${name.replace(/^the/, 'The')} starts again`,
-    text: 'Nobody repeats the command, and no message has waited in a queue. It reads the current objects from the API server, and finds the work that is left.',
+    text: 'Nobody repeats the command, and no message has waited in a queue. The component reads the current objects from the API server, and finds the work that is left.',
     line,
     evidence: quote(line, [/Start\w+ \S+/]),
     step,

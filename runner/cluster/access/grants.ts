@@ -130,7 +130,7 @@ async function remove({ kubectl, paths }: Cluster, { account, namespace }: Grant
 async function createAccount(kubectl: Kubectl, { person, namespace }: AccessRequest): Promise<Grant> {
   const uid = await kubectl(['get', 'namespace', namespace, '--output=jsonpath={.metadata.uid}']);
   const metadata = {
-    // The book's policy for default accounts refuses `generateName`.
+    // On a cluster of 1.0.0, the policy for default accounts refuses `generateName`.
     name: accountPrefix(person) + randomBytes(4).toString('hex'),
     labels: { 'kfs/grant': 'true' },
     annotations: { 'kfs/person': person, 'kfs/namespace': namespace },

@@ -48,6 +48,7 @@ install -D /dev/stdin state/bin/kubectl <<< '#!/bin/sh
 exec "$KUBERNETES/kubectl" --kubeconfig=/run/test/admin.config "$@"'
 until state/bin/kubectl --client-certificate="$KFS_PKI/people/break-glass.crt" --client-key="$KFS_PKI/people/break-glass.key" \\
   create clusterrolebinding admins --clusterrole=cluster-admin --group=kfs:cluster-admins 2> /dev/null; do sleep 1; done
+until kubectl get --raw /readyz && kubectl get namespaces; do sleep 1; done
 ${steps('control-default-accounts')}
 "$KUBERNETES/kube-controller-manager" --kubeconfig=admin.config --leader-elect=false --secure-port=0 \\
   --controllers=resourcequota,clusterrole-aggregation,serviceaccount,namespace,garbagecollector > /dev/null 2>&1 &

@@ -77,7 +77,7 @@ export interface Plan {
     | undefined;
   gitops?: { repository: string; hostKey: string; branch: string; namespaces: string[] } | undefined;
   metrics?: { days: number; gibibytes: number } | undefined;
-  operators?: string[] | undefined;
+  operators?: 'cloudnative-pg'[] | undefined;
   /** In order; the first is the one that is brought up alone. */
   machines: PlannedMachine[];
 }

@@ -168,7 +168,7 @@ const keysStayHidden: Proof = async (paths, signal) => {
     paths,
     signal,
     `needles() {
-  grep AGE-SECRET "$KFS_PKI/gitops/age.key"; sed -n 5p "$KFS_PKI/gitops/id_ed25519"
+  grep AGE-SECRET "$KFS_PKI/gitops/age.agekey"; sed -n 5p "$KFS_PKI/gitops/id_ed25519"
   sops decrypt --extract='["data"]["password"]' apps/feeds/admin.sops.yaml | base64 --decode; echo
 }
 search='grep --fixed-strings --files-with-matches --recursive --file=-'

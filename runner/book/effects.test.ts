@@ -81,7 +81,7 @@ test('words expand as bash expands them', () => {
     "'$KFS_LIST'",
     '"${KFS_LIST%/*}"',
     '${KFS_LIST##*/}',
-    '{-p,-q}',
+    '{-p,"$KFS_LIST"}',
     '"{p,q}"',
     '\\ ',
     '"\\$\\x"',

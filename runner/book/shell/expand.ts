@@ -27,8 +27,9 @@ export function expandDocument(body: string, scope: Scope): string {
   return text;
 }
 
-/** `{a,b}` without quotes in it, where no quote is open before it. */
-const BRACES = /^((?:[^'"{$]|\$\{[^}]*\}|\$(?!\{)|'[^']*'|"[^"]*")*)\{([^{}'"\s]*,[^{}'"\s]*)\}(.*)$/s;
+/** `{a,"b"}`, where no quote is open before it. */
+const BRACES =
+  /^((?:[^'"{$]|\$\{[^}]*\}|\$(?!\{)|'[^']*'|"[^"]*")*)\{((?:[^{}'"\s,]|"[^",]*")*(?:,(?:[^{}'"\s,]|"[^",]*")*)+)\}(.*)$/s;
 
 function withBraces(raw: string): string[] {
   const [, before, choices, after] = (raw.includes('{') && BRACES.exec(raw)) || [];

@@ -33,7 +33,7 @@ log() {
 }
 sent() { await "grep -qx s=$(wc -l < journal) /var/lib/journal-upload/cursor"; }
 refused() { await 'test -s /var/lib/journal-upload/failing'; }
-status() { sh -eu /run/etc/kfs/status.d/logs.sh | sed 's/ since [0-9]*:[0-9]*//'; echo "\${PIPESTATUS[0]}"; }
+status() { sh -eu /run/etc/kfs/cluster.d/logs.sh | sed 's/ since [0-9]*:[0-9]*//'; echo "\${PIPESTATUS[0]}"; }
 `;
 
 const run = (script: string) =>

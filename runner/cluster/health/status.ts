@@ -18,7 +18,17 @@ export type Status = StatusRow[] | null;
 export const ITSELF = 'kfs-status';
 
 /** The tests that give the same result on every machine that has their keys. */
-export const OF_CLUSTER = ['backup', 'ceph', 'databases', 'gitops', 'pods', 'quotas', 'unsaved'];
+export const OF_CLUSTER = [
+  'backup',
+  'ceph',
+  'databases',
+  'gitops',
+  'logs',
+  'metrics',
+  'pods',
+  'quotas',
+  'unsaved',
+];
 
 export const askStatus = async (machine: Machine, signal: AbortSignal): Promise<Status> =>
   parseStatus(await machine.capture(SCRIPT, {}, LIMIT_MS, signal));

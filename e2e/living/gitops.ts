@@ -18,10 +18,11 @@ export const FEEDS: Database = { namespace: 'feeds', cluster: 'db' };
 
 const ALERT_PATIENCE_MS = 12 * 60_000;
 
-const PRELUDE = `. "$0"; cd "$KFS_HOME/gitops"
+const PRELUDE = `. "$0"; cd "$KFS_HOME/gitops" 2> /dev/null || cd "$KFS_HOME"
 here() { kubectl --namespace=feeds "$@"; }
-push() { git add --all; git commit --quiet --allow-empty --message="$1"; git push --quiet; }
-revert() { git revert --no-edit HEAD > /dev/null; git push --quiet; }
+clone() { test "$PWD" -ef "$KFS_HOME/gitops"; }
+push() { clone; git add --all; git commit --quiet --allow-empty --message="$1"; git push --quiet; }
+revert() { clone; git revert --no-edit HEAD > /dev/null; git push --quiet; }
 soon() { for _ in $(seq 80); do eval "$1" > /dev/null 2>&1 && return; sleep 5; done; echo "never: $1"; false; }
 greets() { soon "here exec deployment/greeting -- cat /www/index.html | grep $1"; }
 pod() { here get pods --selector=app=greeting --output=jsonpath='{..metadata.uid}'; }
@@ -196,17 +197,19 @@ greets Hello; health`,
   return lacking(said, /GitOps is suspended/);
 };
 
-/** The controllers must hold their leases to do anything, and haven't since an API server started on the restored etcd. */
+/** The controllers run, but haven't held their leases since etcd was restored. This also works in a rehearsal. */
 const hasNotRunSinceRestore: Proof = async (paths, signal) => {
   await shell(
     paths,
     signal,
-    `renewed=$(kubectl get lease {kustomize,helm}-controller-leader-election --namespace=flux-system \\
+    `kubectl wait deployment/{kustomize,helm}-controller --namespace=flux-system --for=condition=Available --timeout=10m
+soon 'kubectl logs deployment/kustomize-controller --namespace=flux-system --since=1m | grep "leases.*is forbidden"'
+renewed=$(kubectl get lease {kustomize,helm}-controller-leader-election --namespace=flux-system \\
   --output=jsonpath='{range .items[*]}{.spec.renewTime}{"\\n"}{end}' | date --file=- +%s | sort | tail --lines=1)
 restored=$(ssh -n -F "$KFS_SSH_CONFIG" "$KFS_FIRST" sudo stat --format=%W /var/lib/etcd/data)
 echo "the last lease is of $renewed, and etcd's data of $restored"; test "$renewed" -lt "$restored"`,
   );
-  return isSuspended(paths, signal);
+  return [];
 };
 
 const resumes: Proof = async (paths, signal) =>

@@ -1,12 +1,23 @@
 /** Slow: what people run at home, all on one cluster of three machines, through an upgrade and a restore. */
+import { join } from 'node:path';
+import { discardRehearsal } from '../../runner/lab/rehearsal.ts';
 import { setInPlan } from '../../runner/plan/edit.ts';
 import { METRICS_DEFAULTS } from '../../runner/plan/metrics.ts';
+import { statePaths } from '../../runner/state.ts';
+import { powerOn } from '../book/as-root.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import { CERTUTIL, CHROMIUM } from '../harness/packages.ts';
 import type { Suite } from '../harness/suite.ts';
 import { startWriter, verifyCommits } from './commits.ts';
 import { FEEDS, GITOPS } from './gitops.ts';
-import { loginsHold, pagesShowData } from './metrics.ts';
+import {
+  afterPowerCut,
+  loginsHold,
+  memoryFits,
+  pagesShowData,
+  startTicking,
+  stopTicking,
+} from './metrics.ts';
 import { browserVerifies, credentialsStayHidden, failedRenewalAlertsOnce } from './public-certificates.ts';
 import { secondPerson } from './second-person.ts';
 import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts';
@@ -39,6 +50,7 @@ const TRIALS: Trials = {
     GITOPS.leavesTheBookAlone,
     GITOPS.removalKeepsData,
   ),
+  'a power cut loses no commit, and leaves a gap and last lines': cutPower,
   'an upgrade drains the nodes, loses no commit, and leaves a suspended Flux suspended': upgrade,
   'after a restore of etcd, Flux deploys nothing until it is resumed': restoreEtcd,
   'no log has a key': proving(GITOPS.keysStayHidden, credentialsStayHidden),
@@ -50,19 +62,28 @@ const OTHERS: Trials = {
     browserVerifies,
     failedRenewalAlertsOnce,
   ),
-  'all graphs have data, and need a login': proving(pagesShowData, loginsHold),
+  'all graphs have data, need a login, and fit into their memory': proving(
+    pagesShowData,
+    loginsHold,
+    memoryFits,
+  ),
   'a second person stays in one namespace': ({ lab, signal }) => secondPerson(lab.state, signal),
+};
+
+/** It comes last, because two labs would compete for the processors. */
+const REHEARSAL: Trials = {
+  'a rehearsal brings the database back with its commits, and leaves Flux suspended': rehearse,
 };
 
 export const homeClusterSuite: Suite = {
   name: 'home-cluster',
   scope: 'full',
-  minutes: 200,
+  minutes: 240,
   about:
     'a push deploys Miniflux with a database, a public certificate, and graphs, and an upgrade loses no commit',
   needs: [CHROMIUM, CERTUTIL],
   run: inBookLab('home-cluster', (lab, context) =>
-    tryInOrder({ ...TRIALS, ...(context.full && OTHERS) }, lab, context),
+    tryInOrder({ ...TRIALS, ...(context.full && OTHERS), ...REHEARSAL }, lab, context),
   ),
 };
 
@@ -92,6 +113,17 @@ async function deploy(cluster: TestCluster): Promise<string[]> {
   return cluster.whenWell('health');
 }
 
+async function cutPower(cluster: TestCluster): Promise<string[]> {
+  const { lab, signal } = cluster;
+  await startTicking(lab.paths, signal);
+  await lab.lab.power('n2', 'cut');
+  const { wrong, summary } = await afterPowerCut(lab.paths, { machine: 'n2', cutAt: Date.now() }, signal);
+  process.stdout.write(`${summary}\n`);
+  await powerOn(lab.lab, lab.paths.sshConfig, 'n2');
+  await stopTicking(lab.paths, signal);
+  return [...wrong, ...(await commitsKept(cluster)), ...(await cluster.whenWell('health'))];
+}
+
 async function upgrade(cluster: TestCluster): Promise<string[]> {
   await cluster.program('gitops', 'suspend');
   const told = await cluster.steps('upgrade', '--verbose');
@@ -107,9 +139,25 @@ async function restoreEtcd(cluster: TestCluster): Promise<string[]> {
   await cluster.steps('run', 'restore-etcd-break');
   await cluster.steps('restore', 'etcd');
   return [
-    ...(await proving(GITOPS.hasNotRunSinceRestore, GITOPS.resumes)(cluster)),
+    ...(await proving(GITOPS.hasNotRunSinceRestore, GITOPS.isSuspended, GITOPS.resumes)(cluster)),
     ...(await commitsKept(cluster)),
   ];
+}
+
+async function rehearse(cluster: TestCluster): Promise<string[]> {
+  const { lab, signal } = cluster;
+  await cluster.kfs('run', 'backup-keys', '--force');
+  await cluster.kfs('backup', 'now');
+  await cluster.kfs('lab', 'down', '--cut');
+  const paper = join(lab.paths.root, 'away/paper/passphrase');
+  const paths = statePaths(lab.paths.rehearsal);
+  try {
+    await cluster.steps('restore', 'rehearsal', '--keep', '--memory=6144', `--passphrase-file=${paper}`);
+    const { wrong } = await verifyCommits(paths, FEEDS, signal, 'latest');
+    return [...wrong, ...(await GITOPS.hasNotRunSinceRestore(paths, signal))];
+  } finally {
+    await discardRehearsal(paths);
+  }
 }
 
 async function commitsKept({ lab, signal }: TestCluster): Promise<string[]> {

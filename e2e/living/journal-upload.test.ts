@@ -29,7 +29,7 @@ start() {
     kfs-journal-upload "\${1:-metrics.test}" 127.0.0.1:443 server.crt & script=$!
 }
 log() {
-  echo "{ \\"__CURSOR\\": \\"s=$(($(wc -l < journal) + 1))\\", \\"_HOSTNAME\\": \\"n1\\", $1 }" >> journal
+  echo "{ \\"__CURSOR\\": \\"s=$(($(wc -l < journal) + 1))\\", $1 }" >> journal
 }
 sent() { await "grep -qx s=$(wc -l < journal) /var/lib/journal-upload/cursor"; }
 refused() { await 'test -s /var/lib/journal-upload/failing'; }
@@ -51,13 +51,13 @@ start; sent
 touch down; log '"MESSAGE": "during", "UNIT": "kubelet.service", "_SYSTEMD_UNIT": "init.scope"'; refused; status
 touch --date=-16minutes /var/lib/journal-upload/failing; status
 kill "$script"; rm down; start; sent; status
-jq -c '[.machine, .unit, .level, ._msg]' stored`);
+jq -c --arg name "$HOSTNAME" '[.machine == $name, .unit, .level, ._msg]' stored`);
   assert.deepEqual(seen, [
     ...['not sent: 503 Service Unavailable', '0', 'not sent: 503 Service Unavailable', '1'],
     ...['the server accepts the journal', '0'],
-    '["n1","etcd.service","error","before"]',
-    '["n1","kernel","info","b\ufffd\\u001b"]',
-    '["n1","kubelet.service","info","during"]',
+    '[true,"etcd.service","error","before"]',
+    '[true,"kernel","info","b\ufffd\\u001b"]',
+    '[true,"kubelet.service","info","during"]',
   ]);
 });
 

@@ -22,12 +22,6 @@ export function asViewer<T>(paths: StatePaths, visit: (page: Page) => Promise<T>
 export async function legends(page: Page): Promise<Record<string, string[]>> {
   await page.goto('/vmui/#/dashboards');
   await page.locator('.vm-predefined-panel').first().waitFor();
-  for (const row of await page.locator('.vm-predefined-dashboard').all()) {
-    // The first row is open from the start.
-    const panel = row.locator('.vm-predefined-panel').first();
-    if (!(await panel.isVisible())) await row.locator('.vm-predefined-dashboard-header').click();
-    await panel.waitFor();
-  }
   const found: Record<string, string[]> = {};
   for (const panel of await page.locator('.vm-predefined-panel').all()) {
     await panel.scrollIntoViewIfNeeded();

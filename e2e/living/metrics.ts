@@ -3,6 +3,7 @@ import { execa } from 'execa';
 import type { StatePaths } from '../../runner/state.ts';
 import { asViewer, graph, legends, search } from './graphs.ts';
 
+const GRAPHS = 14;
 const MEMORY_GOAL_MIB = 400;
 
 /** A line may be this much older than the power cut, and still be lost with the memory of the server's machine. */
@@ -17,10 +18,10 @@ const valueIn = (line = ''): number => Number(line.split(' ').at(-1) || Number.N
 
 export const pagesShowData = (paths: StatePaths): Promise<string[]> =>
   asViewer(paths, async page => {
-    await legends(page);
+    const titles = Object.keys(await legends(page));
     await graph(page, 'up');
     await search(page, 'unit:kubelet.service');
-    return [];
+    return titles.length === GRAPHS ? [] : [`the page has only these graphs: ${titles.join(', ')}`];
   });
 
 /** Who asks, for what, and the status. vmauth responds with 400 to a path that the login may not use. */

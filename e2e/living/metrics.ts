@@ -2,6 +2,7 @@
 import { execa } from 'execa';
 import type { StatePaths } from '../../runner/state.ts';
 import { asViewer, graph, legends, search } from './graphs.ts';
+import type { TestCluster } from './trials.ts';
 
 const GRAPHS = 14;
 const MEMORY_GOAL_MIB = 400;
@@ -158,4 +159,22 @@ promql 'max(max_over_time(lag(node_load1{instance!="${machine}"}[10m])[10m:10s])
     ],
     summary: [...ages.map(said), gap].join('; '),
   };
+}
+
+/** The hardest case: the machine that loses its power is the one with the server for logs. */
+export async function outlivesPowerCut(cluster: TestCluster): Promise<string[]> {
+  const { lab, signal } = cluster;
+  await startTicking(lab.paths, signal);
+  const [machine = ''] = await shell(
+    lab.paths,
+    "kubectl get pods --namespace=metrics --selector=app=victoria-logs --output=jsonpath='{..nodeName}'",
+    signal,
+  );
+  await cluster.kfs('lab', 'power', machine, 'cut');
+  const { wrong, summary } = await afterPowerCut(lab.paths, { machine, cutAt: Date.now() }, signal);
+  process.stdout.write(`${summary}\n`);
+  await cluster.kfs('lab', 'power', machine, 'on');
+  const unwell = await cluster.whenWell('health');
+  await stopTicking(lab.paths, signal);
+  return [...wrong, ...unwell];
 }

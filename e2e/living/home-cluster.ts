@@ -4,20 +4,12 @@ import { discardRehearsal } from '../../runner/lab/rehearsal.ts';
 import { setInPlan } from '../../runner/plan/edit.ts';
 import { METRICS_DEFAULTS } from '../../runner/plan/metrics.ts';
 import { statePaths } from '../../runner/state.ts';
-import { powerOn } from '../book/as-root.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import { CERTUTIL, CHROMIUM } from '../harness/packages.ts';
 import type { Suite } from '../harness/suite.ts';
 import { startWriter, verifyCommits } from './commits.ts';
 import { FEEDS, GITOPS } from './gitops.ts';
-import {
-  afterPowerCut,
-  loginsHold,
-  memoryFits,
-  pagesShowData,
-  startTicking,
-  stopTicking,
-} from './metrics.ts';
+import { loginsHold, memoryFits, outlivesPowerCut, pagesShowData } from './metrics.ts';
 import { browserVerifies, credentialsStayHidden, failedRenewalAlertsOnce } from './public-certificates.ts';
 import { secondPerson } from './second-person.ts';
 import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts';
@@ -50,7 +42,10 @@ const TRIALS: Trials = {
     GITOPS.leavesTheBookAlone,
     GITOPS.removalKeepsData,
   ),
-  'a power cut loses no commit, and leaves a gap and last lines': cutPower,
+  'a power cut loses no commit, and leaves a gap and last lines': async cluster => [
+    ...(await outlivesPowerCut(cluster)),
+    ...(await commitsKept(cluster)),
+  ],
   'an upgrade drains the nodes, loses no commit, and leaves a suspended Flux suspended': upgrade,
   'after a restore of etcd, Flux deploys nothing until it is resumed': restoreEtcd,
   'no log has a key': proving(GITOPS.keysStayHidden, credentialsStayHidden),
@@ -100,7 +95,7 @@ async function prepare(cluster: TestCluster): Promise<string[]> {
     ['acme-build', 'acme-status'],
     ['backup-cluster', 'backup-status'],
     ['alerts-access', 'alerts-timer'],
-    ['metrics-cluster', 'logs-pods'],
+    ['metrics-cluster', 'logs-search'],
   ] as const)
     await cluster.steps('run', '--from', from, '--to', to);
   return cluster.changes();
@@ -111,17 +106,6 @@ async function deploy(cluster: TestCluster): Promise<string[]> {
   await cluster.kfs('run', '--from', 'gitops-build', '--to', 'gitops-status', '--twice');
   await startWriter(cluster.lab.paths, FEEDS, cluster.signal);
   return cluster.whenWell('health');
-}
-
-async function cutPower(cluster: TestCluster): Promise<string[]> {
-  const { lab, signal } = cluster;
-  await startTicking(lab.paths, signal);
-  await lab.lab.power('n2', 'cut');
-  const { wrong, summary } = await afterPowerCut(lab.paths, { machine: 'n2', cutAt: Date.now() }, signal);
-  process.stdout.write(`${summary}\n`);
-  await powerOn(lab.lab, lab.paths.sshConfig, 'n2');
-  await stopTicking(lab.paths, signal);
-  return [...wrong, ...(await commitsKept(cluster)), ...(await cluster.whenWell('health'))];
 }
 
 async function upgrade(cluster: TestCluster): Promise<string[]> {

@@ -236,7 +236,7 @@ test('machines that the plan doesn’t have may join for an hour, until somebody
 
 test('a plan that was changed by someone else meanwhile is not overwritten', async ({ page, runner }) => {
   await page.goto(runner.at('/plan/'));
-  const domain = page.getByLabel('Domain');
+  const domain = page.getByLabel('Domain', { exact: true });
   await domain.fill('other.home.arpa');
   await expect(page.getByRole('button', { name: 'Save' })).toBeEnabled();
   runner.editPlan('# The plan of a test', '# Edited by hand. The plan of a test');

@@ -33,6 +33,7 @@ export function listOf(text: string): string[] | null {
 export function labelOf(path: Path): string {
   const name = String(path.at(-1));
   if (path[0] === 'versions' && path.length > 1) return COMPONENTS[name] ?? name.replaceAll('_', '-');
+  if (path.join('.') === 'applications.public.domain') return 'Public domain';
   return LABELS[name] ?? name.charAt(0).toUpperCase() + name.slice(1).replaceAll('_', ' ');
 }
 

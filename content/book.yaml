@@ -353,9 +353,6 @@ parts:
           - slug: applications-conformance
             title: Gateway API conformance
             ends: Your build of Traefik has passed the Gateway API's tests for HTTP.
-      - slug: public-certificates
-        title: Let's Encrypt certificates
-        ends: Your sites have a second name, with a publicly trusted certificate that renews itself.
       - slug: operators
         title: Operators and CloudNativePG
         ends: An operator runs PostgreSQL, and has promoted a standby without losing a commit.
@@ -389,6 +386,9 @@ parts:
           - slug: alerts-drills
             title: Test the alerts
             ends: Each failure has raised exactly one alert.
+      - slug: public-certificates
+        title: Let's Encrypt certificates
+        ends: Your sites have a second name, with a publicly trusted certificate that renews itself.
       - slug: metrics
         title: Metrics and graphs
         ends: You can see a month of your cluster's history as graphs.

@@ -94,6 +94,8 @@ job --renew-force; retry is_new
 
 job --renew-force --not-before="$(day -46)" --not-after="$(day -1)"
 expired() { ! visit-public hello; }; retry expired
+stand_in acme-now false; rm "$KFS_STATE/bin/acme-now"
+${run('acme-issue')}
 say visit hello; say visit news/index.html; say status`,
     env,
   );

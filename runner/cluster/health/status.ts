@@ -19,6 +19,7 @@ export const ITSELF = 'kfs-status';
 
 /** The tests that give the same result on every machine that has their keys. */
 export const OF_CLUSTER = [
+  'acme',
   'backup',
   'ceph',
   'databases',

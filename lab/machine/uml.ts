@@ -63,7 +63,7 @@ export function umlArgv(kernel: UmlKernel, machine: Hardware, boot: Boot): strin
 }
 
 /** Drivers that are built in make devices nobody asked for, unless told not to. */
-const QUIET = ['dummy.numdummies=0', 'nbd.nbds_max=0', 'pty.legacy_count=0'];
+const QUIET = ['dummy.numdummies=0', 'pty.legacy_count=0'];
 
 const umlFolder = (run: string): string => join(run, 'uml');
 

@@ -42,6 +42,7 @@ routes:
     title: See it work
     about: The lab builds a cluster on this computer, and you trace a `kubectl apply` through it. The first time, add an hour or more to build the software.
     has: [one-machine]
+    without: [one-machine/software]
     to: node-by-name
     ending:
       { title: Trace your cluster, page: overview/how-kubernetes-works, anchor: trace-your-own-cluster, command: kfs trace }

@@ -23,7 +23,6 @@ export const labEtcdSuite: Suite = {
       untilFailure([
         () => succeeds(state, ['lab', 'exec', '--', 'nft', FIREWALL], signal),
         () => runBook(state, ['--to', 'plan-env', '--fresh'], signal),
-        () => succeeds(state, ['software', 'build', 'etcd'], signal),
         () => runBook(state, [...CHAPTERS, '--fresh', '--prove', '--destroy', 'n1'], signal),
         () => runBook(state, [...CHAPTERS, '--twice'], signal),
       ]),

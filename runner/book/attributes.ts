@@ -32,6 +32,7 @@ export const FORMS: Record<string, { form: Form; kinds: readonly StepKind[] }> =
   destroys: { form: 'words', kinds: ['step', 'event'] },
   hands: { form: 'duration', kinds: ['step', 'event'] },
   either: { form: 'id', kinds: ['step', 'event', 'gate'] },
+  unless: { form: 'id', kinds: ['step'] },
   notrun: { form: 'flag', kinds: KINDS },
   lab: { form: 'flag', kinds: KINDS },
   later: { form: 'flag', kinds: ['step', 'gate'] },

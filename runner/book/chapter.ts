@@ -89,6 +89,7 @@ function toStep(read: ReadFence, at: Pick<Step, 'chapter' | 'page'>, check: Chec
     ...optional('destroys', words('destroys')),
     ...optional('handsMs', duration('hands')),
     ...optional('either', words('either')),
+    ...optional('unless', words('unless')),
     ...(read.values.has('notrun') ? { notRun: true } : {}),
     ...(read.values.has('lab') ? { labOnly: true } : {}),
     ...(read.values.has('later') ? { later: true } : {}),

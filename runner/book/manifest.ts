@@ -60,6 +60,8 @@ export interface Step {
   /** Minutes of manual labour, in milliseconds; the step is done by a person or a power driver. */
   handsMs?: number;
   either?: string;
+  /** It does a part of this group's work. It's skipped if a step of the group was done before any such part. */
+  unless?: string;
   /** Marked on the page as written but not run by us. */
   notRun?: boolean;
   /** Refused unless all machines of the plan are the lab's. A drill is shown as skipped then. */

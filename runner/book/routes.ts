@@ -9,7 +9,7 @@ import type { Settings } from './schema.ts';
 type Contents = Pick<Manifest, 'parts' | 'chapters' | 'steps'>;
 
 export function routeOf(written: NonNullable<Settings['routes']>[number], book: Contents): Route {
-  const { name, title, about, lab, has, lessons, to, ending, allow = '' } = written;
+  const { name, title, about, lab, has, without, lessons, to, ending, allow = '' } = written;
   const end = book.steps.findIndex(({ id }) => id === to) + 1 || undefined;
   // Nobody reads along on a route that the lab runs by itself.
   const isLeftOut = (step: Step) =>
@@ -18,7 +18,7 @@ export function routeOf(written: NonNullable<Settings['routes']>[number], book: 
   const steps = book.steps
     .slice(0, end)
     .filter(isNamed(book, has ?? []))
-    .filter(step => step.id === to || !isLeftOut(step));
+    .filter(step => step.id === to || !(isLeftOut(step) || without.includes(step.page)));
   const used = new Set(steps.map(({ page }) => page));
   const pages = book.chapters
     .filter(({ slug, part, number }) => (has ? has.includes(slug) || has.includes(part) : number !== ''))

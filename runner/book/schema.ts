@@ -26,6 +26,8 @@ const route = fields({
   lab: z.boolean().optional(),
   /** Parts and chapters, without their drills and lessons. Absent for the whole book. */
   has: names.optional(),
+  /** Pages of those chapters that the route leaves out. */
+  without: names.default([]),
   /** Pages whose lessons are on the route, too. */
   lessons: names.default([]),
   /** The last step. */

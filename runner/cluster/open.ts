@@ -10,6 +10,7 @@ import { loadPlanIfAny } from '../plan/load.ts';
 import type { Plan } from '../plan/plan.ts';
 import type { Runner } from '../run/runner.ts';
 import type { Workspace } from '../state.ts';
+import { buildAhead } from './build-ahead.ts';
 
 /** The plan of the state directory, or null while there is none; an invalid one throws. */
 export const planOrNull = (workspace: Workspace): Plan | null => loadPlanIfAny(workspace.paths.plan);
@@ -33,7 +34,7 @@ export async function openRunner(workspace: Workspace, plan?: Plan | null): Prom
   ]);
   const manifest = await compileBook(workspace.book);
   const { paths } = workspace;
-  return createRunner({
+  const runner = await createRunner({
     manifest,
     plan: plan === undefined ? planOrNull(workspace) : plan,
     planOnDisk: () => planOnDisk(workspace),
@@ -44,6 +45,8 @@ export async function openRunner(workspace: Workspace, plan?: Plan | null): Prom
         : new MirroredMachine({ name, configFile: paths.sshConfig }, paths.mirror),
     power: labPower(paths),
   });
+  buildAhead(runner, paths);
+  return runner;
 }
 
 /** For a command that also works while `kfs start` runs, by handing its work to that runner. */

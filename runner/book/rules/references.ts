@@ -55,9 +55,10 @@ export function referenceFindings({ settings, source }: Outline, book: Manifest)
         'names a digest that no step has',
         'if the step has changed again, remove this line',
       );
-  for (const [index, { name, has, lessons, to }] of (settings.routes ?? []).entries()) {
+  for (const [index, { name, has, without, lessons, to }] of (settings.routes ?? []).entries()) {
     once(['routes', index], name);
     expect('part, page, or step', ['routes', index, 'has'], has);
+    expect('page', ['routes', index, 'without'], without);
     expect('page', ['routes', index, 'lessons'], lessons);
     expect('step', ['routes', index, 'to'], to);
   }

@@ -177,10 +177,11 @@ function firstDue(pki: string): string {
   return dates.sort()[0] ?? '';
 }
 
-/** A step that must be asked for is no part of a run, so it counts only once it has run. */
+/** A step with `asked` or `unless` isn't part of every run, so it counts only once it has run. */
 export function isWhole(runner: Pick<Runner, 'manifest' | 'cells'>, step: string): boolean {
-  const asked = new Set(runner.manifest().steps.flatMap(({ id, asked }) => (asked ? [id] : [])));
-  const cells = runner.cells().filter(cell => !asked.has(cell.step) || cell.run !== undefined);
+  const { steps } = runner.manifest();
+  const optional = new Set(steps.flatMap(({ id, asked, unless }) => (asked || unless ? [id] : [])));
+  const cells = runner.cells().filter(cell => !optional.has(cell.step) || cell.run !== undefined);
   const next = cells.findLastIndex(cell => cell.step === step) + 1;
   return (
     next > 0 &&

@@ -31,10 +31,10 @@ const TELL = join(import.meta.dirname, '../../machine/supervisor/tell.sh');
 
 const hostOf = ({ step, subject }: Cell): string => (step.on === 'workstation' ? 'workstation' : subject);
 
-/** Host names and their scripts, in the order in which the chapter comes to them. */
+/** Host names and their scripts, in the order in which the chapter comes to them. They expect all software in the mirror. */
 export function exportChapter(source: Source): Map<string, string> {
   const cells = source.steps
-    .filter(step => source.chapter.steps.includes(step.id))
+    .filter(step => source.chapter.steps.includes(step.id) && !step.unless)
     .flatMap(step => source.subjectsOf(step).map(subject => ({ step, subject })));
   const hosts = [...new Set(cells.map(hostOf))];
   return new Map(hosts.map(host => [host, hostScript(host, cells, source)]));
@@ -69,7 +69,8 @@ const header = (host: string, chapter: Chapter): string => `#!/usr/bin/env bash
 
 /** What other hosts do before this step, and no earlier step of this script has waited for. */
 function waits(cell: Cell, waited: Set<string>, source: Source): string[] {
-  return cellNeeds(source.steps, cell.step, cell.subject, source.subjectsOf).flatMap(({ ways }) => {
+  return cellNeeds(source.steps, cell.step, cell.subject, source.subjectsOf).flatMap(({ step, ways }) => {
+    if (step.unless) return [];
     const all = ways.map(way => way.subjects.map(subject => ({ step: way.step, subject })));
     const foreign = all.every(cells => cells.some(one => hostOf(one) !== hostOf(cell)));
     const words = all.map(cells => cells.map(one => whereWords(one, source)).join(' and ')).join(', or ');

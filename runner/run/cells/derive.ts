@@ -78,6 +78,7 @@ export class Cells {
     const { book } = this.#sources;
     if (book.skips(step)) return ONLY_IN_LAB;
     if (step.example) return this.#whyNoExamples();
+    if (step.unless) return this.#whyNoParts(step.unless);
     const { seal = '', rebuild, rekey } = book.manifest.hooks;
     return step.page === book.step(seal)?.page && this.#ranAt(rebuild) > this.#ranAt(rekey)
       ? REBUILT
@@ -93,6 +94,16 @@ export class Cells {
     const chosen = Math.max(0, ...book.alternatives(removal).map(({ id }) => this.#ranAt(id)));
     if (this.#ranAt(rebuild) >= chosen) return REBUILT;
     return this.#ranAt(examples) >= chosen ? WITHOUT_EXAMPLES : undefined;
+  }
+
+  /** Once a part is done, the others stay, because they also push the images that the registry has missed. */
+  #whyNoParts(group: string): string | undefined {
+    const { book } = this.#sources;
+    const wasDone = ({ id }: Step) =>
+      book.subjects(id).some(subject => latest(this.folded({ step: id, subject })));
+    const whole = book.group(group).find(wasDone);
+    const hasBegun = () => book.manifest.steps.some(step => step.unless === group && wasDone(step));
+    return whole && !hasBegun() ? `\`${whole.id}\` has done its work` : undefined;
   }
 
   /** The journal's position at which a step on the workstation last ran, or -1. */

@@ -63,6 +63,11 @@ export class Book {
     return drill === true && labOnly === true && !ofLab(this.plan);
   }
 
+  /** The steps with this `either`. */
+  group(name: string): Step[] {
+    return this.#groups.get(name) ?? [];
+  }
+
   /** The alternatives of a step, itself among them; itself alone without `either`. */
   alternatives(step: Step): Step[] {
     return step.either ? (this.#groups.get(step.either) ?? [step]) : [step];

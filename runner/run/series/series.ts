@@ -84,7 +84,7 @@ function after(core: Core, step: Step, selection: Selection): Planned[] {
   return expand(core.book, core.cells(), selection).filter(each => below.has(each.step));
 }
 
-/** What was stale when the series began may have been accepted meanwhile. */
+/** What was stale when the series began may have been accepted meanwhile, and an earlier step may have done a later one's work. */
 function stillWanted(
   core: Core,
   selection: Selection,
@@ -93,6 +93,7 @@ function stillWanted(
   subject: string,
 ): boolean {
   const ref = { step: step.id, subject };
+  if (step.unless && core.cells().barred(step)) return false;
   if (selection.stale) return ['stale', 'todo'].includes(core.cells().cell(ref)?.status ?? '');
   if (options.mode !== 'check') return true;
   const wasDone = latest(core.cells().folded(ref)) !== undefined;

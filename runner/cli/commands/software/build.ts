@@ -9,7 +9,7 @@ import { type Builder, ensureBuilder } from '../../../../software/builder/builde
 import type { Report } from '../../../../software/builder/cache.ts';
 import { choose } from '../../../../software/choose.ts';
 import { type Component, filesOf, loadComponents } from '../../../../software/component.ts';
-import { imagesWithFormer, loadFormer } from '../../../../software/former.ts';
+import { formerName, imagesWithFormer, loadFormer } from '../../../../software/former.ts';
 import { imagePath, isOptional } from '../../../../software/image-list.ts';
 import { buildFolder } from '../../../../software/inputs.ts';
 import { fillMirror } from '../../../../software/mirror.ts';
@@ -72,7 +72,10 @@ async function build(
 ): Promise<void> {
   const report = progressLine();
   const chosen = choose(loadComponents(), names, loadFormer());
-  const built = await buildAll([...chosen, ...(names.length === 0 ? formerInPlan(context) : [])], {
+  const former = formerInPlan(context).filter(
+    one => names.length === 0 || (names.includes(one.name) && !names.includes(formerName(one))),
+  );
+  const built = await buildAll([...chosen, ...former], {
     builder: lazyBuilder(report, signal),
     report,
     signal,

@@ -1,4 +1,5 @@
 # The suites that an edition must pass. `kfs test --release` runs them, and the page Times and sizes shows them.
+# With `carriedTo`, that one edition needs no new pass, because other suites cover what it has changed there.
 - suite: bare
   title: A bare Debian
   tests: An ordinary user follows the README in a minimal Debian 13, and runs a step.
@@ -13,25 +14,30 @@
   tests: An emulated office PC, an old server, and a Proxmox guest go from their reports to a healthy etcd. The watchdog restarts the PC.
   untried: a laptop's lid
 - suite: exercises
+  carriedTo: 1.1.0
   title: Exercises
   tests: Each exercise shows its symptom before and after a power cut, and its solution leaves the cluster healthy.
   untried: several machines
 - suite: three
+  carriedTo: 1.1.0
   title: Three machines
   tests: Each machine fails in six ways, from a power cut to a wrong clock. Nothing is lost when the switch restarts, a port is blocked, the router dies, or all machines lose power.
 - suite: joining
+  carriedTo: 1.1.0
   title: Joining
   tests: Two machines join when they are switched on, one of them with a single disk. The API stays available through a power cut. Two more join while the workstation and the first machine are off.
 - suite: databases
+  carriedTo: 1.1.0
   title: Block volumes, and removing a machine
   tests: PostgreSQL and SQLite keep every commit through a power cut, a pulled cable, a freeze, a stopped kubelet, and a restart of the switch. Then they move to a fourth machine, which dies and is removed.
 - suite: applications
+  carriedTo: 1.1.0
   title: Applications
   tests: On one machine, data stored in Miniflux survives a power cut, and is restored from the backup. Traefik passes the Gateway API's conformance tests for HTTP.
   untried: phones, and five of those tests, which need an address for each Gateway
 - suite: home-cluster
   title: GitOps, with a database and a public certificate
-  tests: On three machines, a push deploys Miniflux with a database of CloudNativePG. Chromium opens it with a certificate from Pebble, and shows its graph and logs. An upgrade loses no commit, and a restore leaves Flux suspended.
+  tests: A push deploys Miniflux with a database of CloudNativePG. Chromium opens it with a certificate from Pebble, and shows its graph and logs. Two machines join, and a power cut, an upgrade, and a renewal lose no commit. A restore leaves Flux suspended.
   untried: a Git forge, and a published chart
 - suite: restored
   title: Restoring
@@ -39,14 +45,20 @@
   untried: new keys on three machines
 - suite: rolling
   title: Upgrades
-  tests: Three machines upgrade from Kubernetes 1.36 to 1.37, roll back, and get a new operating system. The one with a single disk falls back to its old root file system after three kinds of failure.
+  tests: Three machines upgrade from Kubernetes 1.36 to 1.37, roll back, and get a new operating system. The one with a single disk falls back to its old root file system after three kinds of failure. A dead disk is replaced, and the cluster shuts down and comes back.
   untried: a new major version of Debian or Ceph, and a UPS
+- suite: bad-days
+  title: Damaged backups, and a theft
+  tests: A volume is restored from a full and from a damaged repository. After the login key is replaced, and after a restore with new keys, no old key opens anything.
+- suite: edition-1.0.0
+  title: Edition 1.0.0
+  tests: A cluster of one machine from that edition is upgraded, and keeps its data.
 - suite: third-edition
   title: The third edition
   tests: A cluster of one machine from that edition is upgraded, and keeps its data.
 - suite: second-edition
   title: The second edition
-  tests: A cluster of three machines from that edition is upgraded, and keeps its data.
+  tests: A cluster of one machine from that edition is upgraded, and keeps its data.
 - suite: first-edition
   title: The first edition
   tests: A cluster of one machine from that edition is upgraded, and keeps its data.

@@ -46,6 +46,24 @@ test('a pass belongs to its edition: it outlasts a change of the code, but not o
   assert.equal(isMet(), false);
 });
 
+test('a pass that is carried to one edition counts for no other, and a suite without a pass has none to carry', t => {
+  const checkout = testFolder(t);
+  const write = (file: string, text: string) => writeFileSync(join(checkout, file), text);
+  const standing = (version: string) => {
+    write('package.json', JSON.stringify({ version }));
+    return requirementsOf(checkout).map(({ isMet, isCarried }) => (isCarried ? 'carried' : isMet));
+  };
+  mkdirSync(join(checkout, 'content'));
+  const suites = ['a', 'b'].map(suite => ({ suite, title: 'A', tests: 'A', carriedTo: '1.1.0' }));
+  write('content/release.yaml', JSON.stringify(suites));
+  write(PASSES, '{ "a": { "day": "2027-01-04", "edition": "1.0.0" } }');
+  assert.deepEqual(['1.0.0', '1.1.0', '1.2.0'].map(standing), [
+    [true, false],
+    ['carried', false],
+    [false, false],
+  ]);
+});
+
 test('a new file is an uncommitted change, and a new pass is none', t => {
   const checkout = testFolder(t);
   execaSync('git', ['init', checkout]);

@@ -1,19 +1,24 @@
-/** Slow: what people run at home, all on one cluster of three machines, through an upgrade and a restore. */
+/** Slow: what people run at home, all on one cluster, which grows to three machines, is upgraded, and is restored. */
 import { join } from 'node:path';
+import { compileBook } from '../../runner/book/compile.ts';
 import { discardRehearsal } from '../../runner/lab/rehearsal.ts';
 import { setInPlan } from '../../runner/plan/edit.ts';
 import { METRICS_DEFAULTS } from '../../runner/plan/metrics.ts';
-import { statePaths } from '../../runner/state.ts';
+import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { inBookLab } from '../book/book-lab.ts';
+import { unexplained } from '../book/explained.ts';
+import { joinWithRunner } from '../book/power-on.ts';
+import { shortestWay } from '../book/shortest-way.ts';
 import { CERTUTIL, CHROMIUM } from '../harness/packages.ts';
 import type { Suite } from '../harness/suite.ts';
+import { putIn } from '../upgraded/mine.ts';
 import { startWriter, verifyCommits } from './commits.ts';
 import { FEEDS, GITOPS } from './gitops.ts';
 import { loginsHold, memoryFits, outlivesPowerCut, pagesShowData } from './metrics.ts';
 import { browserVerifies, credentialsStayHidden, failedRenewalAlertsOnce } from './public-certificates.ts';
 import { secondPerson } from './second-person.ts';
 import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts';
-import { buildFormer } from './upgrades.ts';
+import { FORMER } from './upgrades.ts';
 
 const SITES = ['hello', 'news', 'metrics'].map(name => ({ name, namespace: name }));
 
@@ -27,7 +32,7 @@ const proving =
   };
 
 const TRIALS: Trials = {
-  'three machines run the former versions, with ledgers': buildFormer,
+  'one machine runs the former version of Kubernetes': build,
   'the cluster gets applications, an operator, a public domain, backups, alerts, and metrics': prepare,
   'a push deploys Miniflux with a database of CloudNativePG, and a second run changes nothing': deploy,
   "Chromium opens it with Pebble's certificate, and shows its graph and its logs": proving(
@@ -42,11 +47,13 @@ const TRIALS: Trials = {
     GITOPS.leavesTheBookAlone,
     GITOPS.removalKeepsData,
   ),
+  "two machines join, and have nothing that the book can't explain": grow,
   'a power cut loses no commit, and leaves a gap and last lines': async cluster => [
     ...(await outlivesPowerCut(cluster)),
     ...(await commitsKept(cluster)),
   ],
   'an upgrade drains the nodes, loses no commit, and leaves a suspended Flux suspended': upgrade,
+  'the new parts work with renewed certificates': renew,
   'after a restore of etcd, Flux deploys nothing until it is resumed': restoreEtcd,
   'no log has a key': proving(GITOPS.keysStayHidden, credentialsStayHidden),
 };
@@ -82,6 +89,20 @@ export const homeClusterSuite: Suite = {
   ),
 };
 
+async function build(cluster: TestCluster): Promise<string[]> {
+  await cluster.kfs('lab', 'up', '--closed', '--no-power', '--memory=6144', '--data=24');
+  setInPlan(cluster.lab.paths.plan, ['versions'], { kubernetes: FORMER.kubernetes });
+  await cluster.kfs(
+    'run',
+    ...shortestWay(await compileBook(CHECKOUT), 'proof-shop-open', 1),
+    '--destroy',
+    'n1',
+  );
+  await putIn(cluster.lab);
+  await cluster.remember();
+  return [];
+}
+
 async function prepare(cluster: TestCluster): Promise<string[]> {
   const { plan } = cluster.lab.paths;
   await cluster.kfs('lab', 'applications');
@@ -108,7 +129,31 @@ async function deploy(cluster: TestCluster): Promise<string[]> {
   return cluster.whenWell('health');
 }
 
+async function grow(cluster: TestCluster): Promise<string[]> {
+  const { lab, signal } = cluster;
+  await cluster.kfs('plan', 'add', '2');
+  await cluster.kfs('lab', 'up', '--closed', '--no-power');
+  if ((await joinWithRunner(lab.state, ['n2', 'n3'], signal)).failed > 0)
+    return ["the new machines haven't joined"];
+  return [
+    ...(await cluster.whenWell('health')),
+    ...(await unexplained(lab.state, signal)),
+    ...(await commitsKept(cluster)),
+  ];
+}
+
+async function renew(cluster: TestCluster): Promise<string[]> {
+  await cluster.steps('renew');
+  await cluster.kfs('run', 'metrics-arrive', '--force');
+  return [
+    ...(await cluster.whenWell('health')),
+    ...(await proving(GITOPS.opensInChromium)(cluster)),
+    ...(await commitsKept(cluster)),
+  ];
+}
+
 async function upgrade(cluster: TestCluster): Promise<string[]> {
+  setInPlan(cluster.lab.paths.plan, ['versions'], {});
   await cluster.program('gitops', 'suspend');
   const told = await cluster.steps('upgrade', '--verbose');
   await cluster.kfs('run', 'gitops-rights', 'gitops-controllers', 'gitops-source', '--force');

@@ -25,11 +25,11 @@ const TRIALS: Trials = {
   'one machine keeps a new root, and goes back': tryRoot,
   'after a power cut, a sick root, and a broken one, the old root runs': failTrials,
   'each machine keeps a new root': upgradeOs,
-};
-
-const MAINTENANCE: Trials = {
   'a new disk takes the place of a dead one': replaceDisk,
   'all machines shut down with busy volumes, and come back': shutDown,
+};
+
+const MUCH_LATER: Trials = {
   'the cluster comes back 400 days later, with expired certificates': renewExpired,
 };
 
@@ -38,9 +38,9 @@ export const rollingSuite: Suite = {
   scope: 'full',
   minutes: 160,
   about:
-    'three machines upgrade and roll back; with --full they replace a disk, shut down, and renew expired certificates',
+    'three machines upgrade, roll back, replace a disk, and shut down; with --full they renew expired certificates',
   run: inBookLab('rolling', (lab, context) =>
-    tryInOrder({ ...TRIALS, ...(context.full && MAINTENANCE) }, lab, context),
+    tryInOrder({ ...TRIALS, ...(context.full && MUCH_LATER) }, lab, context),
   ),
 };
 

@@ -12,7 +12,7 @@ import { EXAMPLE, startWriter, verifyCommits } from './commits.ts';
 import { lacking, type TestCluster } from './trials.ts';
 
 const MACHINES = ['n1', 'n2', 'n3'];
-const FORMER = Object.fromEntries(loadFormer().map(({ name, version }) => [name, version]));
+export const FORMER = Object.fromEntries(loadFormer().map(({ name, version }) => [name, version]));
 
 export async function buildFormer(cluster: TestCluster): Promise<string[]> {
   const ids = shortestWay(await compileBook(CHECKOUT), 'drill-pauses', MACHINES.length);

@@ -12,7 +12,7 @@ export interface Edition {
   minutes: number;
   /** The size of the system disks, in GiB. */
   disk: string;
-  /** How many machines it builds. */
+  /** How many machines it builds with `--full`. Otherwise it builds one. */
   machines: 1 | 3;
   /** For an edition whose own programs can't be built anymore: changes its book, so that it works with today's. */
   adapt?(folder: string): void;
@@ -38,7 +38,7 @@ export const EDITIONS: Edition[] = [
   {
     name: 'second-edition',
     commit: 'caddd5e2eccbfc827ef86135ed6a414ffdcf361b',
-    minutes: 130,
+    minutes: 45,
     disk: '32',
     machines: 3,
   },

@@ -39,10 +39,10 @@ export const EDITION_SUITES: Suite[] = EDITIONS.map(edition => ({
 }));
 
 function trialsOf(edition: Edition, full = false): Trials {
-  const before = edition.machines;
+  const before = full ? edition.machines : 1;
   const after = full ? MACHINES.length : before;
   return {
-    'the earlier edition builds its cluster': cluster => build(edition, cluster),
+    'the earlier edition builds its cluster': cluster => build(edition, before, cluster),
     'the upgrade loses nothing, and leaves nothing to upgrade': upgrade,
     'the new pages run, and lose nothing': cluster => catchUp(before, after, cluster),
     ...(before > 1 && {
@@ -66,9 +66,8 @@ async function runAgain(machines: number, cluster: TestCluster): Promise<string[
 }
 
 /** The lab is today's, because earlier ones can't be closed. */
-async function build(edition: Edition, cluster: TestCluster): Promise<string[]> {
+async function build(edition: Edition, machines: number, cluster: TestCluster): Promise<string[]> {
   const { lab } = cluster;
-  const { machines } = edition;
   using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-edition-'));
   const book = folder.path;
   unpack(edition, book);

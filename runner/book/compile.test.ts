@@ -105,6 +105,20 @@ test('every problem of a book is in one error, in reading order', async context 
   assert.equal((await readBook(dir)).manifest.steps.length, 4);
 });
 
+test('`unless` must name a group of alternatives', async context => {
+  const steps = [
+    ['a', 'either="way"'],
+    ['b', 'unless="way"'],
+    ['c', 'unless="wya"'],
+  ];
+  const text = steps.map(([id, attribute]) => step(id!, 'x', `on="first" ${attribute}`)).join('\n');
+  const { findings } = await readBook(bookFolder(context, { 'one/1.mdx': page('One', text) }));
+  assert.deepEqual(
+    findings.map(({ what }) => what),
+    ['`c` has unless="wya", but no step has either="wya"'],
+  );
+});
+
 test('an outline is held to what is there', async context => {
   const dir = bookFolder(context, {
     'content/book.yaml': YAML,

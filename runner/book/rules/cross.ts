@@ -3,7 +3,7 @@ import type { CompiledChapter } from '../chapter.ts';
 import type { Finding } from '../finding.ts';
 import { isRead } from '../parse.ts';
 import { duplicateIds } from './duplicate-ids.ts';
-import { needsCycles, unknownNeeds } from './needs.ts';
+import { needsCycles, unknownGroups, unknownNeeds } from './needs.ts';
 import { stepsOnPages } from './steps-on-pages.ts';
 
 export function crossFindings(
@@ -15,6 +15,7 @@ export function crossFindings(
   return [
     ...duplicateIds(chapters),
     ...unknownNeeds(steps, whole),
+    ...(whole ? unknownGroups(steps) : []),
     ...needsCycles(steps),
     ...stepsOnPages(pages),
   ];

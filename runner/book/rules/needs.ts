@@ -21,6 +21,18 @@ export function unknownNeeds(steps: readonly Step[], whole: boolean): Finding[] 
   );
 }
 
+/** A misspelled group would never be done, so the step would never be skipped. */
+export const unknownGroups = (steps: readonly Step[]): Finding[] =>
+  steps
+    .filter(({ unless }) => unless !== undefined && !steps.some(({ either }) => either === unless))
+    .map(({ id, unless, place }) => ({
+      place,
+      rule: 'needs',
+      what: `\`${id}\` has unless="${unless}", but no step has either="${unless}"`,
+      why: 'the runner would never skip it',
+      mend: 'name a group of alternatives of this book',
+    }));
+
 /** One finding a cycle, at its first step in reading order. A cycle can close over the steps above in a chapter. */
 export function needsCycles(steps: readonly Step[]): Finding[] {
   // What `unknownNeeds` has said already is left out.

@@ -22,6 +22,7 @@ const IN_PLAN: Record<string, string> = { 'cni-plugins': 'cni', 'kubernetes-e2e'
 /** Components that a plan does not name: their version is nobody's choice. */
 const NOT_IN_PLAN = [
   'nfs',
+  'git-server',
   'busybox',
   'pause',
   'setfattr',
@@ -40,7 +41,7 @@ const NOT_IN_PLAN = [
 const OURS = ['pause', 'setfattr', 'csi-rbd'];
 
 /** Programs of several modules in one component, which has the version of the first. */
-const BUNDLES = ['csi-sidecars', 'gateway-conformance'];
+const BUNDLES = ['csi-sidecars', 'flux', 'gateway-conformance'];
 
 function folderWith(root: string, yaml: string): string {
   mkdirSync(join(root, 'sample'), { recursive: true });

@@ -22,7 +22,7 @@ function leftForRunner(before: Plan, now: Plan): string[] {
   const book = new Book(manifest, now);
   return new Cells({ book, history, inputs: inputsOf(now, statePaths('/nowhere')) })
     .all()
-    .filter(({ step, status }) => status !== 'done' && book.step(step)!.kind === 'step')
+    .filter(({ step, status }) => !['done', 'skipped'].includes(status) && book.step(step)!.kind === 'step')
     .map(keyOf);
 }
 

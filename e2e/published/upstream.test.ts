@@ -106,31 +106,30 @@ test('a damaged file stops the step before it reaches the mirror', async t => {
   assert.deepEqual(leftovers(), []);
 });
 
-test('with real binaries, the check passes, also where a build from source has begun', {
-  skip: !process.env.KFS_FULL,
-}, async t => {
-  const kfs = join(CHECKOUT, 'kfs');
-  await execa(kfs, ['software', 'build', '--no-mirror']);
-  const cached = new Map(needed.map(component => [component, buildFolder(component)]));
-  const { run, mirror } = await upstream(
-    t,
-    `exec "$KFS_BOOK/kfs" --state "$KFS_STATE" "$@"`,
-    (to, component, file) => {
-      copyFileSync(join(cached.get(component)!, file), to);
-      // The projects' own builds have other digests than ours.
-      appendFileSync(to, 'upstream');
-    },
-  );
-  for (const [component, folder] of cached)
-    for (const file of await filesBelow(folder))
-      await place(join(folder, file), join(buildFolder(component), file));
-  await run('kfs software build coredns crane');
-  await assert.rejects(run(step.check!.text));
-  await run(step.text);
-  await run(`${step.check!.text}\nkfs mirror verify`);
-  assert.match(
-    (await execa(join(mirror, `etcd/${VERSIONS.etcd}/amd64/etcd`), ['--version'])).stdout,
-    /etcd Version/,
-  );
-  await run('kfs software verify');
-});
+if (process.env.KFS_FULL)
+  test('with real binaries, the check passes, also where a build from source has begun', async t => {
+    const kfs = join(CHECKOUT, 'kfs');
+    await execa(kfs, ['software', 'build', '--no-mirror']);
+    const cached = new Map(needed.map(component => [component, buildFolder(component)]));
+    const { run, mirror } = await upstream(
+      t,
+      `exec "$KFS_BOOK/kfs" --state "$KFS_STATE" "$@"`,
+      (to, component, file) => {
+        copyFileSync(join(cached.get(component)!, file), to);
+        // The projects' own builds have other digests than ours.
+        appendFileSync(to, 'upstream');
+      },
+    );
+    for (const [component, folder] of cached)
+      for (const file of await filesBelow(folder))
+        await place(join(folder, file), join(buildFolder(component), file));
+    await run('kfs software build coredns crane');
+    await assert.rejects(run(step.check!.text));
+    await run(step.text);
+    await run(`${step.check!.text}\nkfs mirror verify`);
+    assert.match(
+      (await execa(join(mirror, `etcd/${VERSIONS.etcd}/amd64/etcd`), ['--version'])).stdout,
+      /etcd Version/,
+    );
+    await run('kfs software verify');
+  });

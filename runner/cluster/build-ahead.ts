@@ -2,8 +2,8 @@
  * On a route whose chapters build their own software, the next builds run in the background. They only fill the cache.
  * A chapter's step then takes over, so the reader sees its progress and its errors.
  */
-import { spawn } from 'node:child_process';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import type { Manifest, Route, Step } from '../book/manifest.ts';
 import type { Cell } from '../events.ts';
 import { chosenRoute } from '../run/chosen-route.ts';
@@ -56,16 +56,9 @@ async function inOrder(builds: string[][], build: Build, signal: AbortSignal): P
 /** The child doesn't keep this process alive, and ends with it. */
 const inBackground =
   ({ root, plan }: StatePaths): Build =>
-  (components, signal) =>
-    new Promise(resolve => {
-      const words = ['--state', root, '--plan', plan, 'software', 'build', '--no-mirror', ...components];
-      const child = spawn(join(CHECKOUT, 'kfs'), words, { stdio: 'ignore', signal });
-      const end = () => child.kill();
-      process.once('exit', end);
-      child.once('error', () => resolve(false));
-      child.once('close', status => {
-        process.off('exit', end);
-        resolve(status === 0);
-      });
-      child.unref();
-    });
+  async (components, cancelSignal) => {
+    const words = ['--state', root, '--plan', plan, 'software', 'build', '--no-mirror', ...components];
+    const child = execa(join(CHECKOUT, 'kfs'), words, { stdio: 'ignore', reject: false, cancelSignal });
+    child.nodeChildProcess.unref();
+    return !(await child).failed;
+  };

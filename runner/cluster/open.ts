@@ -10,7 +10,6 @@ import { loadPlanIfAny } from '../plan/load.ts';
 import type { Plan } from '../plan/plan.ts';
 import type { Runner } from '../run/runner.ts';
 import type { Workspace } from '../state.ts';
-import { buildAhead } from './build-ahead.ts';
 
 /** The plan of the state directory, or null while there is none; an invalid one throws. */
 export const planOrNull = (workspace: Workspace): Plan | null => loadPlanIfAny(workspace.paths.plan);
@@ -26,12 +25,14 @@ export function planOnDisk(workspace: Workspace): Plan | null | undefined {
 
 /** `plan` is read from the state directory unless it is given. */
 export async function openRunner(workspace: Workspace, plan?: Plan | null): Promise<Runner> {
-  const [{ compileBook }, { createRunner }, { labPower }, { MirroredMachine }] = await Promise.all([
-    import('../book/compile.ts'),
-    import('../run/engine.ts'),
-    import('../lab/power.ts'),
-    import('./mirrored-machine.ts'),
-  ]);
+  const [{ compileBook }, { createRunner }, { labPower }, { MirroredMachine }, { buildAhead }] =
+    await Promise.all([
+      import('../book/compile.ts'),
+      import('../run/engine.ts'),
+      import('../lab/power.ts'),
+      import('./mirrored-machine.ts'),
+      import('./build-ahead.ts'),
+    ]);
   const manifest = await compileBook(workspace.book);
   const { paths } = workspace;
   const runner = await createRunner({

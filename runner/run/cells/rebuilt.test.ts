@@ -40,9 +40,18 @@ const AGAIN: Record<string, string[]> = {
   KFS_BUILD_LOCAL_PATH_PROVISIONER: ['storage-provisioner'],
   KFS_BUILD_CSI_RBD: ['storage-driver-digests', 'storage-driver-unit', 'storage-sidecars'],
   KFS_BUILD_CSI_SIDECARS: ['storage-snapshot-kinds', 'storage-sidecars'],
+  // Only for the optional chapters.
   KFS_BUILD_HELM: [],
   KFS_BUILD_METALLB: [],
   KFS_BUILD_TRAEFIK: [],
+  KFS_BUILD_CLOUDNATIVE_PG: [],
+  KFS_BUILD_LEGO: [],
+  KFS_BUILD_FLUX: [],
+  KFS_BUILD_AGE: [],
+  KFS_BUILD_VICTORIA_METRICS: [],
+  KFS_BUILD_VICTORIA_LOGS: [],
+  KFS_BUILD_NODE_EXPORTER: [],
+  KFS_BUILD_KUBE_STATE_METRICS: [],
 };
 
 let book: Manifest;
@@ -56,7 +65,8 @@ function finished(plan = PLAN): { journal: TestJournal; stale(): string[] } {
   const journal = new TestJournal(book, plan);
   journal.values(Object.fromEntries(BUILDS.map(name => [name, 'first'])));
   const places = new Book(book, plan);
-  for (const { id } of book.steps) for (const subject of places.subjects(id)) journal.done(id, { subject });
+  for (const { id } of book.steps.filter(({ unless }) => !unless))
+    for (const subject of places.subjects(id)) journal.done(id, { subject });
   const stale = () =>
     journal
       .cells()

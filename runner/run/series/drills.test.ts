@@ -33,10 +33,10 @@ test("a drill runs by its name, by its page's, or with --drills", () => {
     assert.ok(runs(real, selection, 'drill-hung'));
 });
 
-test("no drill is on a chapter's first page, whose name means the whole chapter", () => {
+test("no drill for real machines is on a chapter's first page, whose name means the whole chapter", () => {
   assert.deepEqual(
     real.core.book.manifest.steps.filter(
-      ({ drill, asked, page, chapter }) => drill && !asked && page === chapter,
+      ({ drill, asked, labOnly, page, chapter }) => drill && !asked && !labOnly && page === chapter,
     ),
     [],
   );

@@ -296,3 +296,22 @@ test('a file elsewhere is looked at when it is asked for, also through a linked 
   assert.match(item('/var/lib/etcd/data').purpose ?? '', /^\/var\/lib\/etcd: etcd's data/);
   assert.ok(!sent.includes(PASSWORD));
 });
+
+test('Ignition may enable its units in any order, but no others', async t => {
+  const cluster = new TestCluster(t);
+  const units = ['a', 'b', 'c'].map(name => `{ name: ${name}.mount, enabled: true }`);
+  const text = `install -D -m 0600 /dev/stdin "$KFS_STATE/n1.yaml" <<EOF\nsystemd: { units: [${units}] }\nEOF`;
+  await cluster.edition([step('config', text, 'on="workstation" for="all"')], { config: 'config' });
+  cluster.ran(['config']);
+  const preset = '/etc/systemd/system-preset/20-ignition.preset';
+  for (const [order, verdict] of [
+    ['abc', 'same'],
+    ['cab', 'same'],
+    ['bac', 'same'],
+    ['ab', 'edited'],
+    ['abcd', 'edited'],
+  ]) {
+    cluster.root.write(preset, [...order!].map(name => `enable ${name}.mount\n`).join(''));
+    assert.equal((await cluster.explain()).item(preset).verdict, verdict, order);
+  }
+});

@@ -68,8 +68,9 @@ function asClaimed(file: SeenFile, scene: Scene): Judgment | undefined {
     return { verdict, ...from(open), ...otherRights(file, deciding, scene) };
   }
   const text = comparedText(claims);
+  const haveRun = deciding.every(({ step }) => ran.some(claim => claim.step === step));
   return {
-    verdict: deciding === ran ? 'edited' : 'unrecorded',
+    verdict: haveRun ? 'edited' : 'unrecorded',
     ...from(likeliest),
     ...(file.edits && text !== undefined && { text, edits: file.edits }),
   };

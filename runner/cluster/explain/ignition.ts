@@ -12,6 +12,13 @@ const schema = z.object({
   systemd: z.object({ units: z.array(unit).default([]) }).prefault({}),
 });
 
+const PRESET = '/etc/systemd/system-preset/20-ignition.preset';
+
+const ordersOf = (lines: string[]): string[] =>
+  lines.length === 0
+    ? ['']
+    : lines.flatMap((line, at) => ordersOf(lines.toSpliced(at, 1)).map(rest => line + rest));
+
 export function ignitionEffects({ step, variables }: Version): Effect[] {
   const [config] = readFiles(step.text);
   const { data } = schema.safeParse(parse(expandBody(config?.body ?? '', variables)));
@@ -25,7 +32,8 @@ export function ignitionEffects({ step, variables }: Version): Effect[] {
     ...data.systemd.units.flatMap(({ name, contents }) =>
       contents === undefined ? [] : [write(`/etc/systemd/system/${name}`, contents)],
     ),
-    write('/etc/systemd/system-preset/20-ignition.preset', enabled.map(name => `enable ${name}\n`).join('')),
+    // Ignition writes these lines in another order at each installation.
+    ...ordersOf(enabled.map(name => `enable ${name}\n`)).map(text => write(PRESET, text)),
     ...enabled.map((unit): Effect => ({ does: 'enable', unit })),
   ];
 }

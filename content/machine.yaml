@@ -81,6 +81,7 @@ ports:
   - { port: 2381/tcp, holder: etcd.service, is: "etcd's health and metrics." }
   - { port: 5000/tcp, holder: registry.service, is: "The image registry, read-only." }
   - { port: 3300/tcp, holder: ceph-mon@$KFS_MACHINE.service, is: "Ceph's monitor, from which clients get the cluster's maps." }
+  - { port: 6789/tcp, holder: ceph-mon@$KFS_MACHINE.service, is: "Ceph's first protocol, on a monitor that joined later. The firewall keeps it closed." }
   - { port: 6800-7568/tcp, holder: ceph-osd@<n>.service, is: "One of an OSD's ports, for clients, replication, or heartbeats." }
   - { port: 6800-7568/tcp, holder: ceph-mgr@$KFS_MACHINE.service, is: "Ceph's manager, to which the other daemons report." }
   - { port: 6800-7568/tcp, holder: ceph-mds@$KFS_MACHINE.service, is: "The metadata server of CephFS." }

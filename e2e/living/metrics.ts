@@ -138,8 +138,10 @@ export async function afterPowerCut(
   const cut = Math.round(cutAt / 1000);
   const lastLine = (filter: string) =>
     `logsql '_time:1h machine:=${machine} ${filter} | last by (_time)' | cut -d ' ' -f 1 | date --file=- +%s`;
-  const script = `timeout 900 sh -c 'until promql "timestamp(node_load1) > ${cut + 120}" | grep -q . && logsql _time:1s; do
-  sleep 10; done' > /dev/null 2>&1
+  // Each collector sends its buffer at its own next retry, so the slowest one counts.
+  const caughtUp = `min(tlast_over_time(node_load1{instance!="${machine}"}[1h])) > ${cut + 120}`;
+  const script = `timeout 900 sh -c 'until promql "$0" | grep -q . && logsql _time:1s; do
+  sleep 10; done' '${caughtUp}' > /dev/null 2>&1
 ${lastLine('unit:=tick.service tick')}
 ${lastLine('kubernetes.container_name:=tick')}
 promql 'tlast_over_time(node_load1{instance="${machine}"}[1h])'

@@ -47,6 +47,8 @@ export const search = (page: Page, query: string): Promise<string[]> =>
   );
 
 async function textsAt(page: Page, url: string, selector: string): Promise<string[]> {
+  // vmui reads its query only when it loads, and another fragment alone doesn't load it again.
+  await page.goto('about:blank');
   await page.goto(url);
   await page.locator(selector).first().waitFor();
   return page.locator(selector).allInnerTexts();

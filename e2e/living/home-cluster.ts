@@ -48,11 +48,11 @@ const TRIALS: Trials = {
     GITOPS.removalKeepsData,
   ),
   "two machines join, and have nothing that the book can't explain": grow,
+  'an upgrade drains the nodes, loses no commit, and leaves a suspended Flux suspended': upgrade,
   'a power cut loses no commit, and leaves a gap and last lines': async cluster => [
     ...(await outlivesPowerCut(cluster)),
     ...(await commitsKept(cluster)),
   ],
-  'an upgrade drains the nodes, loses no commit, and leaves a suspended Flux suspended': upgrade,
   'the new parts work with renewed certificates': renew,
   'after a restore of etcd, Flux deploys nothing until it is resumed': restoreEtcd,
   'no log has a key': proving(GITOPS.keysStayHidden, credentialsStayHidden),

@@ -40,7 +40,7 @@ procedures:
 routes:
   - name: see-it-work
     title: See it work
-    about: The lab builds a cluster on this computer, and you trace a `kubectl apply` through it. The first time, add an hour or more to build the software.
+    about: The lab builds a cluster on this computer, and you trace a `kubectl apply` through it. The first time, add 15 to 30 minutes to build the software.
     has: [one-machine]
     without: [one-machine/software]
     to: node-by-name

@@ -77,7 +77,7 @@ spec:
   volumes: [{ name: photos, persistentVolumeClaim: { claimName: photos } }]
 EOF
   kubectl wait "pod/$1" --namespace=nas --for=jsonpath='{.status.phase}'=Succeeded --timeout=3m ||
-    { kubectl events --namespace=nas; false; }
+    { kubectl events --namespace=nas; kubectl describe nodes | grep --after-context=2 ^Taints; false; }
 }
 run writer 'echo summer > /photos/album'
 run reader 'grep summer /photos/album'`;

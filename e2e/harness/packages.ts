@@ -51,6 +51,7 @@ export const UNIT = [
   SHELLCHECK,
   PYFLAKES,
   named('procps', 'pgrep', 'finds the processes of a step'),
+  named('util-linux-extra', 'fincore', 'shows how much of a file is in the page cache'),
   named('zsh', 'zsh', "reads the plan's variables"),
   named('cpio', 'cpio', 'unpacks an archive of ours'),
   named('dnsmasq-base', 'dnsmasq', 'answers machines that start from the network'),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { rootCertificates } from 'node:tls';
@@ -19,6 +19,7 @@ const unitText = (address: string) =>
 const BINARY = Buffer.alloc(2 ** 21);
 const CERTIFICATE = `${rootCertificates[0]}\n`;
 const PASSWORD = 'hunter2-hunter2';
+const TMPFS = 0x01021994;
 const sha256 = (bytes: string | Buffer) => createHash('sha256').update(bytes).digest('hex');
 
 const SHOP = [
@@ -314,4 +315,16 @@ test('Ignition may enable its units in any order, but no others', async t => {
     cluster.root.write(preset, [...order!].map(name => `enable ${name}.mount\n`).join(''));
     assert.equal((await cluster.explain()).item(preset).verdict, verdict, order);
   }
+});
+
+test("a binary that was compared doesn't stay in the machine's page cache", async t => {
+  const cluster = await shop(t);
+  const binary = join(cluster.root.path, '/usr/local/bin/shop');
+  if (statfsSync(binary).type === TMPFS) return t.skip('a tmpfs keeps all its files in memory');
+  const cached = async () =>
+    Number((await execa('fincore', ['--bytes', '--noheadings', '--output=RES', binary])).stdout);
+  await execa('sync', [binary]);
+  assert.equal(await cached(), BINARY.length);
+  assert.deepEqual((await cluster.explain()).findings, {});
+  assert.equal(await cached(), 0);
 });

@@ -176,7 +176,10 @@ def examine(path: str, status: os.stat_result, request: Record, packages: Packag
 
         def digest(algorithm: str) -> str:
             file.seek(0)
-            return hashlib.file_digest(file, algorithm).hexdigest()
+            result = hashlib.file_digest(file, algorithm).hexdigest()
+            # The kubelet counts pages that were read twice as used memory, and would taint the node or evict pods.
+            os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
+            return result
 
         head = file.read(MOST_COMPARED_TEXT)
         is_binary = b"\0" in head

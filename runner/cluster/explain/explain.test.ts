@@ -317,14 +317,16 @@ test('Ignition may enable its units in any order, but no others', async t => {
   }
 });
 
-test("a binary that was compared doesn't stay in the machine's page cache", async t => {
+test('comparing a binary neither fills the page cache nor empties it', async t => {
   const cluster = await shop(t);
   const binary = join(cluster.root.path, '/usr/local/bin/shop');
   if (statfsSync(binary).type === TMPFS) return t.skip('a tmpfs keeps all its files in memory');
   const cached = async () =>
     Number((await execa('fincore', ['--bytes', '--noheadings', '--output=RES', binary])).stdout);
   await execa('sync', [binary]);
+  assert.deepEqual((await cluster.explain()).findings, {});
   assert.equal(await cached(), BINARY.length);
+  await execa('dd', [`if=${binary}`, 'iflag=nocache', 'count=0']);
   assert.deepEqual((await cluster.explain()).findings, {});
   assert.equal(await cached(), 0);
 });

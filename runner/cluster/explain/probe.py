@@ -5,15 +5,18 @@ answer has no contents but those of the image's public files, no digest of a sma
 arguments, and no unit descriptions, which for a transient unit are its command line. inventory.ts has both formats.
 """
 import difflib
+import fcntl
 import grp
 import hashlib
 import json
+import mmap
 import os
 import pwd
 import socket
 import stat
 import subprocess
 from collections.abc import Iterator
+from contextlib import suppress
 from functools import cache
 from typing import Any
 
@@ -175,13 +178,12 @@ def examine(path: str, status: os.stat_result, request: Record, packages: Packag
             raise OSError("it has just been replaced")
 
         def digest(algorithm: str) -> str:
-            file.seek(0)
-            result = hashlib.file_digest(file, algorithm).hexdigest()
-            # The kubelet counts pages that were read twice as used memory, and would taint the node or evict pods.
-            os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
-            return result
+            result = hashlib.new(algorithm)
+            for block in blocks_of(file.fileno(), status.st_size):
+                result.update(block)
+            return result.hexdigest()
 
-        head = file.read(MOST_COMPARED_TEXT)
+        head = next(blocks_of(file.fileno(), status.st_size), b"")
         is_binary = b"\0" in head
         is_large = status.st_size >= (LEAST_DIGESTED_BINARY if is_binary else DIGESTED.start)
         tells_digest = is_large and (is_asked or status.st_size < DIGESTED.stop)
@@ -198,6 +200,18 @@ def examine(path: str, status: os.stat_result, request: Record, packages: Packag
         if not untouched and (md5 := packages.md5_of(path)):
             found["asPackaged"] = md5 == digest("md5")
         return found
+
+
+def blocks_of(descriptor: int, size: int) -> Iterator[bytes]:
+    """Reads a large file past the page cache, because the kubelet counts pages that were read twice as used memory."""
+    if size >= MOST_COMPARED_TEXT:
+        # Not every file system has direct I/O.
+        with suppress(OSError):
+            fcntl.fcntl(descriptor, fcntl.F_SETFL, os.O_DIRECT)
+    # Direct I/O needs an aligned buffer.
+    with mmap.mmap(-1, MOST_COMPARED_TEXT) as buffer:
+        for offset in range(0, size, len(buffer)):
+            yield buffer[:os.preadv(descriptor, [buffer], offset)]
 
 
 def edits(expected: str, actual: str) -> list[Record]:

@@ -49,7 +49,7 @@ export class KfsChapter extends HTMLElement {
   #back = h(
     'p',
     { class: 'kfs-chapter-words', hidden: true },
-    'If you break something later, you can return to the end of this chapter: stop the runner and type ',
+    'If the terminal said that it saved this chapter, you can return here later: stop the runner and type ',
     this.#command,
     '.',
   );

@@ -37,7 +37,7 @@
   untried: phones, and five of those tests, which need an address for each Gateway
 - suite: home-cluster
   title: GitOps, with a database and a public certificate
-  tests: A push deploys Miniflux with a database of CloudNativePG. Chromium opens it with a certificate from Pebble, and shows its graph and logs. Two machines join, and a power cut, an upgrade, and a renewal lose no commit. A restore leaves Flux suspended.
+  tests: On one machine, a push deploys Miniflux with a database of CloudNativePG. Chromium opens it with a certificate from Pebble, and shows its graph and logs. An upgrade and a renewal lose no commit. A restore leaves Flux suspended.
   untried: a Git forge, and a published chart
 - suite: restored
   title: Restoring

@@ -1,4 +1,4 @@
-/** Slow: what people run at home, all on one cluster, which grows to three machines, is upgraded, and is restored. */
+/** Slow: what people run at home, all on one cluster, which is upgraded and restored. With --full, it grows to three machines. */
 import { join } from 'node:path';
 import { compileBook } from '../../runner/book/compile.ts';
 import { discardRehearsal } from '../../runner/lab/rehearsal.ts';
@@ -31,7 +31,7 @@ const proving =
     return wrong;
   };
 
-const TRIALS: Trials = {
+const DEPLOYED: Trials = {
   'one machine runs the former version of Kubernetes': build,
   'the cluster gets applications, an operator, a public domain, backups, alerts, and metrics': prepare,
   'a push deploys Miniflux with a database of CloudNativePG, and a second run changes nothing': deploy,
@@ -47,15 +47,6 @@ const TRIALS: Trials = {
     GITOPS.leavesTheBookAlone,
     GITOPS.removalKeepsData,
   ),
-  "two machines join, and have nothing that the book can't explain": grow,
-  'an upgrade drains the nodes, loses no commit, and leaves a suspended Flux suspended': upgrade,
-  'a power cut loses no commit, and leaves a gap and last lines': async cluster => [
-    ...(await outlivesPowerCut(cluster)),
-    ...(await commitsKept(cluster)),
-  ],
-  'the new parts work with renewed certificates': renew,
-  'after a restore of etcd, Flux deploys nothing until it is resumed': restoreEtcd,
-  'no log has a key': proving(GITOPS.keysStayHidden, credentialsStayHidden),
 };
 
 /** The other chapters' own proofs, with everything else running beside them. */
@@ -72,20 +63,32 @@ const OTHERS: Trials = {
   'a second person stays in one namespace': ({ lab, signal }) => secondPerson(lab.state, signal),
 };
 
-/** It comes last, because two labs would compete for the processors. */
-const REHEARSAL: Trials = {
+const GROWN: Trials = {
+  "two machines join, and have nothing that the book can't explain": grow,
+  'a power cut loses no commit, and leaves a gap and last lines': async cluster => [
+    ...(await outlivesPowerCut(cluster)),
+    ...(await commitsKept(cluster)),
+  ],
+};
+
+/** The rehearsal comes last, because two labs would compete for the processors. */
+const MAINTAINED: Trials = {
+  'an upgrade loses no commit, and leaves a suspended Flux suspended': upgrade,
+  'the new parts work with renewed certificates': renew,
+  'after a restore of etcd, Flux deploys nothing until it is resumed': restoreEtcd,
+  'no log has a key': proving(GITOPS.keysStayHidden, credentialsStayHidden),
   'a rehearsal brings the database back with its commits, and leaves Flux suspended': rehearse,
 };
 
 export const homeClusterSuite: Suite = {
   name: 'home-cluster',
   scope: 'full',
-  minutes: 240,
+  minutes: 150,
   about:
     'a push deploys Miniflux with a database, a public certificate, and graphs, and an upgrade loses no commit',
   needs: [CHROMIUM, CERTUTIL],
   run: inBookLab('home-cluster', (lab, context) =>
-    tryInOrder({ ...TRIALS, ...(context.full && OTHERS), ...REHEARSAL }, lab, context),
+    tryInOrder({ ...DEPLOYED, ...(context.full && { ...OTHERS, ...GROWN }), ...MAINTAINED }, lab, context),
   ),
 };
 

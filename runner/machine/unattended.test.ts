@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { it } from 'node:test';
 import { localMachine } from './local.ts';
 import { onEachHost, runJob } from './testing/hosts.ts';
@@ -29,11 +31,17 @@ import os, select
 child = os.popen("sleep 2")
 print("typed" if 0 in select.select([0, child], [], [])[0] else "nothing")'`;
 
-/** Leaves a shell that waits in a terminal of its own, as tmux does. */
+/**
+ * Leaves a shell that waits in a terminal of its own, as tmux does: only after the program that started it has gone.
+ * As long as that one lives in the step's terminal, it could pass on what is typed, as sudo does.
+ */
 const APART = `python3 -c '
 import os, pty, time
+starter = os.getpid()
 if os.fork() == 0:
     os.setsid()
+    while os.getppid() == starter:
+        time.sleep(0.01)
     shell, terminal = pty.fork()
     if shell == 0:
         os.execlp("bash", "bash", "-c", "read -r word")
@@ -96,6 +104,23 @@ onEachHost('a step that reads where nobody can type, on', on => {
     assert.ok(ending.how === 'exited' && ending.status === 0 && !ending.asked, JSON.stringify(ending));
     assert.equal(text, 'done\n');
   });
+});
+
+it('a shell in another terminal does not count when the step ends during the look', async t => {
+  const dir = mkdtempSync(join(tmpdir(), 'kfs-ended-'));
+  const job = basename(dir);
+  const shell = spawn('script', ['-qc', 'echo ready; read -r word', '/dev/null'], {
+    detached: true,
+    env: { ...process.env, KFS_JOB: job, SHELL: '/bin/bash' },
+  });
+  t.after(() => {
+    shell.stdin.end('\n');
+    rmSync(dir, { recursive: true });
+  });
+  await once(shell.stdout, 'data');
+  writeFileSync(join(dir, 'stage'), `${spawnSync('true').pid}\n`);
+  const look = spawnSync('bash', [join(import.meta.dirname, 'supervisor', 'reap.sh'), job, dir, 'reading']);
+  assert.equal(look.status, 1);
 });
 
 it('a step that reads late gets an end of file within seconds, too', async t => {

@@ -39,9 +39,10 @@ polls() {
 }
 
 # What is typed gets into the step's terminal, and into one that a program there has made for another (sudo), but not
-# into that of a tmux.
+# into that of a tmux. If the step has just ended, it has no terminal, and nothing is reached.
 is_reached() {
   local pid=$1
+  [[ -n ${tty[leader]} ]] || return
   while [[ -n $pid && ${tty[pid]} != "${tty[leader]}" ]]; do pid=${parent[pid]}; done
   [[ -n $pid ]]
 }

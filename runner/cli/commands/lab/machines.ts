@@ -100,7 +100,8 @@ export function registerMachines(lab: Command): void {
     .description("run a program of this workstation on the lab's network")
     .usage('<command...>')
     .action(async (words: string[], _options, command: Command) => {
-      await handTerminal(insideLabArgv(await new Lab(globals(command).paths.lab).insidePid(), words));
+      const keeper = await new Lab(globals(command).paths.lab).insidePid();
+      await handTerminal(insideLabArgv(keeper, inCurrentDirectory(keeper, words)));
     });
   lab
     .command('wipe <name>')
@@ -109,6 +110,15 @@ export function registerMachines(lab: Command): void {
     .action(async (name: string, flags: { dataOnly?: boolean }, command: Command) =>
       change(command, lab => lab.wipe(name, flags)),
     );
+}
+
+/** A program that enters the lab starts in `/`. The lab sees only the file systems that were mounted at its start. */
+function inCurrentDirectory(keeperPid: string, words: string[]): string[] {
+  const directory = process.cwd();
+  if (existsSync(`/proc/${keeperPid}/root${directory}`))
+    return ['env', `--chdir=${directory}`, '--', ...words];
+  process.stderr.write(`warning: the lab can't see ${directory}, so ${words[0]} starts in /\n`);
+  return words;
 }
 
 async function saveScreen(lab: Lab, name: string, file: string): Promise<void> {

@@ -94,7 +94,7 @@ onEachHost('a job on', on => {
 
   it('takes input, and tells the program about a new size', async () => {
     const it = job(
-      'trap "stty size" WINCH; read -r -p "name? " name; echo "hello $name"; until stty size | grep -q "^40 "; do sleep 0.05; done; sleep 0.2',
+      'trap "echo told" WINCH; read -r -p "name? " name; echo "hello $name"; until stty size | grep -q "^40 "; do sleep 0.05; done; stty size',
     );
     const seen = new Recorder();
     await on.machine.start(it);
@@ -104,7 +104,7 @@ onEachHost('a job on', on => {
     await seen.until('hello');
     await on.machine.resize(it.id, { columns: 120, rows: 40 });
     assert.equal((await ending).how, 'exited');
-    assert.match(Buffer.from(seen.bytes).toString(), /hello wörld\r\n(.|\s)*40 120/);
+    assert.match(Buffer.from(seen.bytes).toString(), /hello wörld\r\n(told\r\n)+40 120/);
     await on.machine.forget(it.id);
   });
 

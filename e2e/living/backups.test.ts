@@ -390,6 +390,31 @@ mark labels 1 cnpg.io/instanceRole primary; now; cat order`);
   );
 });
 
+/** Each clone is an overlay on the volume. As in a late writeback, `flush` changes a file's data, and none of its times. */
+const FILE_SYSTEM = String.raw`VOLUMES=$(jq '.items[1].spec.volumeMode = "Filesystem"' <<< "$VOLUMES")
+mkdir files; echo old > files/table
+stand_in mount '[[ $* = *--types=ext4* ]] || exec /bin/mount "$@"
+  cd "$(mktemp -d -p /run/test)"; /bin/mkdir upper work
+  /bin/mount --mkdir -t overlay -o "lowerdir=/run/test/files,upperdir=$PWD/upper,workdir=$PWD/work" overlay /run/kfs-backup/block/volume.b'
+flush() { python3 -c 'import mmap, sys
+data = mmap.mmap((file := open("files/table", "r+b")).fileno(), 0)
+data[0]
+data[:3] = sys.argv[1].encode()' "$1"; }
+saved() { kfs-restic dump --no-lock --tag=cluster latest /block/volume.b/table; }
+skipped() { kfs-restic snapshots --no-lock --tag=cluster --json | jq '.[-1].summary.files_unmodified > 0'; }`;
+
+test('data that reaches a volume after the snapshot is in the next backup', async () => {
+  assert.deepEqual(await inCluster(`${FILE_SYSTEM}\nnow; saved; flush new; now; saved`), ['old', 'new']);
+});
+
+test('a backup reads every file if the one before it may have missed late data', async () => {
+  const seen = await inCluster(`${FILE_SYSTEM}
+stand_in find true; now; flush new; now; saved; skipped
+renote 'del(.marked)'; now; saved; skipped
+stand_in find false; now; flush end; now; saved`);
+  assert.deepEqual(seen, [...['old', 'true'], ...['new', 'false'], 'end']);
+});
+
 test('a full restore creates excluded volumes empty, and restores those that an earlier edition saved', async () => {
   const script = `${MARK}
 chmod 2750 /var/lib/shared/volumes/a

@@ -391,7 +391,7 @@ mark labels 1 cnpg.io/instanceRole primary; now; cat order`);
 });
 
 /** Each clone is an overlay on the volume. As in a late writeback, `flush` changes a file's data, and none of its times. */
-const FILE_SYSTEM = String.raw`VOLUMES=$(jq '.items[1].spec.volumeMode = "Filesystem"' <<< "$VOLUMES")
+const FILE_SYSTEM = `VOLUMES=$(jq '.items[1].spec.volumeMode = "Filesystem"' <<< "$VOLUMES")
 mkdir files; echo old > files/table
 stand_in mount '[[ $* = *--types=ext4* ]] || exec /bin/mount "$@"
   cd "$(mktemp -d -p /run/test)"; /bin/mkdir upper work

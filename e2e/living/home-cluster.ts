@@ -22,6 +22,9 @@ import { FORMER } from './upgrades.ts';
 
 const SITES = ['hello', 'news', 'metrics'].map(name => ({ name, namespace: name }));
 
+/** A line of a restore's report, about a workload that isn't back although its claims were saved. */
+const NOT_BACK = /^(Deployment|StatefulSet|DaemonSet|Cluster) +\S+ +NO (?!.*needs the claim).*/gm;
+
 /** One trial of several proofs. */
 const proving =
   (...proofs: (typeof GITOPS.resumes)[]) =>
@@ -184,9 +187,14 @@ async function rehearse(cluster: TestCluster): Promise<string[]> {
   const paper = join(lab.paths.root, 'away/paper/passphrase');
   const paths = statePaths(lab.paths.rehearsal);
   try {
-    await cluster.steps('restore', 'rehearsal', '--keep', '--memory=6144', `--passphrase-file=${paper}`);
+    const options = ['--keep', '--memory=6144', `--passphrase-file=${paper}`];
+    const report = await cluster.steps('restore', 'rehearsal', ...options);
     const { wrong } = await verifyCommits(paths, FEEDS, signal, 'latest');
-    return [...wrong, ...(await GITOPS.hasNotRunSinceRestore(paths, signal))];
+    return [
+      ...(report.match(NOT_BACK) ?? []),
+      ...wrong,
+      ...(await GITOPS.hasNotRunSinceRestore(paths, signal)),
+    ];
   } finally {
     await discardRehearsal(paths);
   }

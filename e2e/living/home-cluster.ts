@@ -23,7 +23,7 @@ import { FORMER } from './upgrades.ts';
 const SITES = ['hello', 'news', 'metrics'].map(name => ({ name, namespace: name }));
 
 /** A line of a restore's report, about a workload that isn't back although its claims were saved. */
-const NOT_BACK = /^(Deployment|StatefulSet|DaemonSet|Cluster) +\S+ +NO (?!.*needs the claim).*/gm;
+const NOT_BACK = /^(?!claim )\w+ +\S+ +NO (?!.*needs the claim).*/gm;
 
 /** One trial of several proofs. */
 const proving =

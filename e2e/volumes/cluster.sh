@@ -19,7 +19,7 @@ within() {
 
 # Builds optional components, and puts their images into the registry.
 with_software() {
-  kfs software build "$@" > /dev/null 2>&1
+  kfs software build "$@" > /dev/null
   kfs check base-image-list > /dev/null || kfs run base-image-list base-registry-fill --force
 }
 

@@ -1,7 +1,7 @@
 #!/bin/bash
 # sanity.sh REPORTS: csi-sanity against the first node's driver, with file systems and with raw devices.
 . "${0%/*}/cluster.sh"
-kfs software build csi-sanity > /dev/null 2>&1
+kfs software build csi-sanity > /dev/null
 work=$(at "$KFS_FIRST" mktemp --directory --tmpdir=/var/tmp)
 trap 'at "$KFS_FIRST" sudo rm --recursive --one-file-system "$work"' EXIT
 at "$KFS_FIRST" install -m 0755 /dev/stdin "$work/csi-sanity" < "$KFS_STATE"/mirror/csi-sanity/*/amd64/csi-sanity

@@ -3,8 +3,9 @@ import { z } from 'zod';
 import { formatRange, overlap, parseAddress, parseRange, parseSpan } from './addresses.ts';
 import { address, label, span } from './fields.ts';
 import { holders } from './holders.ts';
+import { reservedBy } from './namespaces.ts';
 import type { Plan } from './plan.ts';
-import { ACME_NAMESPACE, publicDomain, publicDomainRule } from './public-domain.ts';
+import { publicDomain, publicDomainRule } from './public-domain.ts';
 import type { Draft, Rule } from './rule.ts';
 
 /** The front door's namespace, and the name of the site that it serves itself. */
@@ -100,14 +101,12 @@ const namesApart: Rule = ({ applications, machines = [], api, domain }) => {
   });
 };
 
-const OF_THE_CLUSTER = /^(kube-.*|default|storage|metallb-system|cnpg-system)$/;
-
 const namespacesApart: Rule = ({ applications }) =>
   (applications?.sites ?? []).flatMap((site, index) => {
-    const hasCredentials = applications?.public && site?.namespace === ACME_NAMESPACE;
-    if (!hasCredentials && !OF_THE_CLUSTER.test(site?.namespace ?? '')) return [];
+    const owner = reservedBy(site?.namespace, 'site');
+    if (!owner) return [];
     const path = ['applications', 'sites', index, 'namespace'];
-    const what = `the namespace ${site?.namespace} belongs to the cluster, so the ingress controller may not read it`;
+    const what = `the namespace ${site?.namespace} belongs to ${owner}, so the ingress controller may not read it`;
     return [{ path, what, next: "name a namespace of the site's own" }];
   });
 

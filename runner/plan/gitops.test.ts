@@ -47,12 +47,10 @@ test('no character that the shell or YAML interprets gets into a step', () => {
   }
 });
 
-test("Flux gets none of the book's namespaces, and the ingress controller doesn't get Flux's", () => {
+test("Flux gets none of the book's namespaces", () => {
   const applications = { sites: [{ name: 'feeds', namespace: 'feeds' }] };
   assert.equal(findings({ gitops: GOOD, applications }), '[]');
-  for (const name of ['kube-system', 'front-door', 'flux-system', 'news', 'metrics'])
-    assert.match(findings({ gitops: { namespaces: ['feeds', name] }, applications }), /own objects in/);
-  const sites = [{ name: 'flux', namespace: 'flux-system' }];
-  assert.match(findings({ gitops: GOOD, applications: { sites } }), /Flux's keys/);
+  for (const name of ['kube-system', 'front-door', 'flux-system', 'news', 'metrics', 'kfs-people'])
+    assert.match(findings({ gitops: { namespaces: ['feeds', name] }, applications }), /Flux may not/);
   assert.match(findings({ gitops: GOOD }), /add `applications`/);
 });

@@ -1,6 +1,7 @@
 /** The Git repository from which Flux deploys applications: the plan's field `gitops`. */
 import { z } from 'zod';
 import { label, say } from './fields.ts';
+import { reservedBy } from './namespaces.ts';
 import type { Plan } from './plan.ts';
 import type { Rule } from './rule.ts';
 
@@ -87,9 +88,6 @@ export function knownHost({ gitops }: Pick<Plan, 'gitops'>): string {
 /** Sorted, so that another order in the plan makes no step stale. */
 export const gitopsNamespaces = ({ gitops }: Plan): string[] => [...new Set(gitops?.namespaces)].sort();
 
-const OF_THE_BOOK =
-  /^(kube-.*|default|storage|book|hello|news|front-door|metrics|(metallb|cnpg|flux|acme)-system|database|balancer|restore-trial)$/;
-
 const needsApplications: Rule = ({ gitops, applications }) => {
   if (!gitops || applications) return [];
   const next = 'add `applications`, as in the chapter Your applications';
@@ -98,17 +96,10 @@ const needsApplications: Rule = ({ gitops, applications }) => {
 
 const namespacesApart: Rule = ({ gitops }) =>
   (gitops?.namespaces ?? []).flatMap((name, index) => {
-    if (!OF_THE_BOOK.test(name ?? '')) return [];
-    const what = `the book's steps own objects in the namespace ${name}, so Flux may not change it`;
+    const owner = reservedBy(name, 'gitops');
+    if (!owner) return [];
+    const what = `the namespace ${name} belongs to ${owner}, so Flux may not change it`;
     return [{ path: ['gitops', 'namespaces', index], what, next: 'give the application its own namespace' }];
   });
 
-const keysApart: Rule = ({ gitops, applications }) =>
-  (applications?.sites ?? []).flatMap((site, index) => {
-    if (!gitops || site?.namespace !== 'flux-system') return [];
-    const what = "the namespace flux-system holds Flux's keys, so the ingress controller may not read it";
-    const path = ['applications', 'sites', index, 'namespace'];
-    return [{ path, what, next: "name a namespace of the site's own" }];
-  });
-
-export const gitopsRules: Rule[] = [needsApplications, namespacesApart, keysApart];
+export const gitopsRules: Rule[] = [needsApplications, namespacesApart];

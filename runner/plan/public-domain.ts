@@ -5,9 +5,6 @@ import type { Rule } from './rule.ts';
 
 export const LETS_ENCRYPT = 'https://acme-v02.api.letsencrypt.org/directory';
 
-/** Has the credentials for the DNS provider. */
-export const ACME_NAMESPACE = 'acme-system';
-
 /** Steps write these values into scripts and manifests, so no other characters are safe. */
 const PROVIDER = /^[a-z][a-z0-9-]{1,19}$/;
 const SERVER = /^https:\/\/[\w.-]+(:\d+)?(\/[\w.-]+)*\/?$/;

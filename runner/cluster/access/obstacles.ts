@@ -4,12 +4,10 @@
  */
 import { z } from 'zod';
 import { KfsError } from '../../../base/errors.ts';
-import { METRICS_SITE } from '../../plan/metrics.ts';
+import { reservedBy } from '../../plan/namespaces.ts';
 import type { Plan } from '../../plan/plan.ts';
 
 import { getAll, type Kubectl, named } from './kubectl.ts';
-
-const OF_THE_CLUSTER = /^(kube-.*|kfs-.*|.*-system|default|storage|front-door)$/;
 
 export const TOKEN_SECRET = 'kubernetes.io/service-account-token';
 
@@ -32,8 +30,8 @@ const labeled = z.object({
 });
 
 export function refuseOwnNamespace(plan: Plan, namespace: string): void {
-  if (OF_THE_CLUSTER.test(namespace) || (plan.metrics && namespace === METRICS_SITE))
-    refuse(namespace, 'it belongs to the cluster');
+  const owner = reservedBy(namespace, 'person', plan);
+  if (owner) refuse(namespace, `it belongs to ${owner}`);
 }
 
 export async function refuseUnsafeNamespace(kubectl: Kubectl, namespace: string): Promise<void> {

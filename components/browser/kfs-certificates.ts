@@ -82,7 +82,7 @@ function row(each: CertificateSummary): HTMLElement {
     each.daysLeft < 0
       ? `expired ${-each.daysLeft} days ago`
       : each.due
-        ? `${each.daysLeft}, renew`
+        ? `${new Date(each.notBefore) > new Date() ? 'not valid yet' : each.daysLeft}, renew`
         : String(each.daysLeft);
   return h(
     'tr',

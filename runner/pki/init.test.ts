@@ -205,3 +205,13 @@ test('a copy in the folder of a machine follows its original', () => {
     'secrets/bootstrap-token',
   ]);
 });
+
+test('certificates from a clock that was ahead are reported, and renewal replaces them', () => {
+  const state = fullState();
+  init(lab(), state, { parts: ['etcd'], all: true, now: years(1) });
+  const due = () => inventory(state.pki).filter(each => each.due).length;
+  assert.ok(due() > 0);
+  assert.throws(() => init(lab(), state), refusal(/isn't valid before/));
+  init(lab(), state, { due: true });
+  assert.equal(due(), 0);
+});

@@ -88,7 +88,16 @@ function reasonToIssue(
   if (!isAsPlanned(old, entry, key, issuer)) return 'replaced because it differs from the plan';
   if (work.all && !entry.authority) return 'renewed';
   const { notBefore, notAfter } = validity(old);
+  if (work.now < notBefore)
+    return work.due ? "replaced because it isn't valid yet" : refuseEarly(entry, notBefore);
   return work.due && isDue(notBefore, notAfter, work.now) ? 'replaced because it expires soon' : undefined;
+}
+
+/** The clock was ahead then, or is behind now, and only the reader can tell which. */
+function refuseEarly(entry: Certificate, notBefore: Date): never {
+  throw new KfsError('pki-refused', `${entry.file}.crt isn't valid before ${notBefore.toISOString()}`, {
+    next: "check this computer's clock with `date`. If it's right now, run `kfs pki renew`",
+  });
 }
 //#endregion
 

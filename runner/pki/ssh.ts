@@ -43,7 +43,7 @@ function makeKey(path: string, comment: string): string[] {
     made.push(path);
   }
   if (!has(`${path}.pub`)) {
-    create(`${path}.pub`, keygen('-y', '-f', path));
+    create(`${path}.pub`, keygen(path, '-y'));
     made.push(`${path}.pub`);
   }
   return made;
@@ -54,23 +54,30 @@ function generate(path: string, comment: string): string {
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   const draft = join(dirname(path), `.${basename(path)}.${process.pid}.part`);
   try {
-    keygen('-q', '-t', 'ed25519', '-N', '', '-C', comment, '-f', draft);
+    keygen(draft, '-q', '-t', 'ed25519', '-N', '', '-C', comment);
     return readFileSync(draft, 'utf8');
   } finally {
     for (const file of [draft, `${draft}.pub`]) rmSync(file, { force: true });
   }
 }
 
-function keygen(...args: string[]): string {
+function keygen(file: string, ...args: string[]): string {
   try {
-    return execaSync('ssh-keygen', args, { stdin: 'ignore', stripFinalNewline: false }).stdout;
+    return execaSync('ssh-keygen', [...args, '-f', file], { stdin: 'ignore', stripFinalNewline: false })
+      .stdout;
   } catch (error) {
     const { code, stderr } = error as NodeJS.ErrnoException & { stderr?: string };
     if (code === 'ENOENT') {
       const next = `install OpenSSH: ${installLine([{ package: 'openssh-client' }])}`;
       throw new KfsError('host-unsupported', "ssh-keygen isn't installed", { next });
     }
-    const next = 'delete the file and its .pub, then run `kfs pki init ssh` again';
+    if (stderr && /No space left|quota exceeded/.test(stderr))
+      throw new KfsError('disk-full', `no space left to write a key in ${dirname(file)}`, {
+        next: 'free some space, then run the same command again',
+      });
+    const next = args.includes('-y')
+      ? `restore ${file} from your key backup. If no machine uses it yet, delete it and run \`kfs pki init ssh\` again`
+      : 'fix this problem, then run the same command again';
     throw new KfsError('pki-refused', `ssh-keygen: ${stderr?.trim() ?? error}`, { next, cause: error });
   }
 }

@@ -118,8 +118,10 @@ function toldCertificates(certificates: CertificateSummary[]): string {
     .join('');
 }
 
-function state({ problem, daysLeft, due, subject, usages, names }: CertificateSummary): string {
+function state({ problem, notBefore, daysLeft, due, subject, usages, names }: CertificateSummary): string {
   if (problem) return paint('red', `can't be read: ${problem}`);
+  if (new Date(notBefore) > new Date())
+    return paint('red', `isn't valid before ${notBefore}: check the clock, then run \`kfs pki renew\``);
   const days = `${daysLeft} days`.padStart(10);
   const about = [subject, usages.join('+') || 'any purpose', names.join(' ')].filter(Boolean).join(' · ');
   return `${due ? paint(daysLeft < 0 ? 'red' : 'yellow', days) : days}  ${about}`;

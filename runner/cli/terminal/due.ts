@@ -14,6 +14,8 @@ export function dueInWords(pkiDir: string, now = new Date()): string | undefined
   const left = Math.min(...due.map(({ daysLeft }) => daysLeft));
   const [count, first] =
     due.length === 1 ? ['1 certificate is', 'it'] : [`${due.length} certificates are`, 'the first'];
+  if (due.some(({ notBefore }) => new Date(notBefore) > now))
+    return `${count} due for renewal, or this computer's clock is behind: ${first} isn't valid yet`;
   const when = left < 0 ? `${first} expired ${days(-left)} ago` : `${first} expires in ${days(left)}`;
   return `${count} due for renewal: ${when}`;
 }

@@ -7,7 +7,15 @@ import { takeLock } from '../builder/cache.ts';
 import { changedFiles, formatSums, readSums, type Sums, sumsOf } from '../sums.ts';
 
 /** What of the image goes into the mirror. */
-const PLACED = ['os.raw.zst', 'os.raw.zst.sha256', 'os.raw.size', 'vmlinuz', 'initrd', 'packages.txt'];
+const PLACED = [
+  'os.raw.zst',
+  'os.raw.zst.sha256',
+  'os.raw.size',
+  'vmlinuz',
+  'initrd',
+  'packages.txt',
+  'packages.date',
+];
 /** What stays on the workstation. */
 const KEPT = ['ignition-validate', 'boot.json'];
 

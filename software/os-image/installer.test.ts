@@ -28,6 +28,22 @@ test("an installation that was cut short still protects Ceph's partition", () =>
   assert.deepEqual(spared(''), ['yes', 'yes', 'yes']);
 });
 
+test("`contents: erase` erases Windows, but no disk with a cluster's data", () => {
+  const installer = readFileSync(join(FOLDER, 'kfs-install.sh'), 'utf8');
+  const decision = /^keep=no\n[\s\S]*?^fi$/m.exec(installer)![0];
+  const verdict = (partitions: string, signature: string, text = '') =>
+    bash(`machine=n1 osd= disk=$(mktemp); trap 'rm "$disk"' EXIT; echo '${text}' >"$disk"
+      lsblk() { printf '/dev/sda1 %s\\n' ${partitions}; }; wipefs() { echo ${signature}; }; value_of() { echo yes; }
+      has_mark() { false; }; is_this_machine() { false; }; describe_disk() { :; }; say() { :; }
+      fail() { echo refused; exit; }; forget_disk() { echo erased; }
+      ${decision}`);
+  assert.equal(verdict('Microsoft Basic', 'gpt'), 'erased');
+  assert.equal(verdict('', 'LVM2_member', 'tags = []'), 'erased');
+  assert.equal(verdict('bios ESP root etcd containers', 'gpt'), 'refused');
+  assert.equal(verdict('', 'LVM2_member', 'tags = ["ceph.osd_fsid=1"]'), 'refused');
+  assert.equal(verdict('', '', 'tags = ["ceph.osd_fsid=1"]'), 'erased', 'after wipefs');
+});
+
 test('a wait says what it is for, and ends', () => {
   const clock = 'unset SECONDS; SECONDS=0; say() { echo "$*"; }; sleep() { SECONDS=$((SECONDS + 1)); };';
   assert.equal(

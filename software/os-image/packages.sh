@@ -1,5 +1,5 @@
 #!/bin/bash
-# packages.sh: the packages of packages.txt, installed -> /out/root.tar
+# packages.sh: the packages of packages.txt, installed -> /out/root.tar, and the day -> /out/packages.date
 # Runs in the builder. SOURCES holds the lines of sources.list, with the security archive. SOURCE_DATE_EPOCH is the date
 # of everything. mmdebstrap fails if it can't reach one of the sources.
 set -euo pipefail
@@ -19,3 +19,6 @@ mmdebstrap --mode=root --variant=minbase --format=tar --verbose \
   --setup-hook="mkdir -p \"\$1/${hook%/*}\"; echo '#!/bin/sh' >\"\$1/$hook\"; chmod 0755 \"\$1/$hook\"" \
   --include="$packages" \
   trixie /out/root.tar - <<<"$SOURCES"
+
+# The image lacks all security updates after this day. apt has refused a security archive that is out of date.
+date --utc +%F >/out/packages.date

@@ -16,6 +16,10 @@ chmod 0755 "$root"/usr/lib/dracut/modules.d/35kfs/*.sh "$root/etc/nftables.conf"
 # With this module, GRUB can note that it has tried a new root. An upgrade puts it on the ESP.
 install -D -m 0644 --target-directory="$root/usr/lib/kfs/grub" /usr/lib/grub/i386-pc/{loadenv,disk}.mod
 
+# For the alert about security updates, and for `kfs upgrade --os`.
+install -m 0644 /packages/packages.date "$root/usr/lib/kfs/"
+install -m 0644 /packages/packages.date /out/
+
 # No identity: the machine-id is made at first boot (and makes systemd apply the presets); the name and the host key
 # come from Ignition.
 echo uninitialized >"$root/etc/machine-id"

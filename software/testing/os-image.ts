@@ -9,6 +9,7 @@ const FILES = [
   'vmlinuz',
   'initrd',
   'packages.txt',
+  'packages.date',
   'ignition-validate',
   'boot.json',
 ];

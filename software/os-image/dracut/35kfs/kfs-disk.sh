@@ -71,6 +71,14 @@ is_this_machine() {
   return $status
 }
 
+# Whether the disk holds the data of any cluster: it's the system disk of a machine, or a disk of Ceph. LVM keeps the
+# tags of an OSD as text at the beginning of the disk.
+holds_cluster() {
+  [[ -n $(partition_of "$1" etcd)$(partition_of "$1" monitor)$(partition_of "$1" osd) ]] ||
+    { [[ $(wipefs --noheadings "$1") == *LVM2_member* ]] &&
+      grep --quiet --text --fixed-strings ceph.osd_fsid= <(head --bytes=1048576 "$1"); }
+}
+
 # The root CA that the config brings, if it brings one.
 root_ca() {
   jq --raw-output '.storage.files[]? | select(.path | endswith("-root.crt")).contents.source' "$config" |

@@ -3,8 +3,8 @@
 # disk. Both come from a stick labelled KFS-STICK, which holds os.raw.zst, its .sha256, and machines/<mac>.{job,ign};
 # or, with kfs.install=https://… among the kernel's arguments, from the workstation.
 #
-# Only a disk that is empty, that holds this very machine, or that the plan allows to erase is touched. Nothing becomes
-# bootable before its digest is proven: the partition table is written last.
+# Only a disk that is empty, that holds this very machine, or that the plan allows to erase is touched, and never one
+# with a cluster's other data. Nothing becomes bootable before its digest is proven: the partition table is written last.
 set -euo pipefail
 source /usr/lib/kfs/kfs-disk.sh
 source /usr/lib/kfs/kfs-wait.sh
@@ -186,6 +186,11 @@ if has_mark "$disk" || is_this_machine "$disk"; then
   spares_osd "$disk" "$osd" || fail "$disk has a partition of Ceph that this installation would overwrite.
   Keep \`system\` under \`data\` in your plan, and the disk's size as it was."
   say "$disk already contains $machine. The installer replaces the system and keeps etcd's data"
+elif holds_cluster "$disk"; then
+  fail "$disk holds the data of another cluster or another machine, which the installer never erases:
+$(describe_disk "$disk")
+  To keep the data, use the name and the keys that the disk was installed with.
+  To give it up, run wipefs --all --force $disk from the system on it, or from any other Linux."
 elif ! is_empty "$disk"; then
   [[ $(value_of erase) == yes ]] || fail "$disk isn't empty and doesn't contain $machine of this cluster:
 $(describe_disk "$disk")

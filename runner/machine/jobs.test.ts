@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { it } from 'node:test';
 import type { Machine } from './machine.ts';
 import { job, onEachHost, Recorder, runJob } from './testing/hosts.ts';
+import { isAlive } from './testing/processes.ts';
 import { eventually } from './testing/sshd.ts';
 
 /** A limit for a duration that must leave out the wait for a child. It grows with the delays of a busy host. */
@@ -189,22 +188,6 @@ onEachHost('a job on', on => {
     );
   });
 
-  it('was interrupted when its supervisor is gone and has left no status', async () => {
-    const it = job('echo here; sleep 1000');
-    const seen = new Recorder();
-    await on.machine.start(it);
-    const ending = on.machine.follow(it.id, 0, seen.sink);
-    await seen.until('here');
-    const at = (file: string) => join(on.host.root, 'jobs', it.id, file);
-    process.kill(Number(readFileSync(at('pid'), 'utf8')), 'SIGKILL');
-    assert.deepEqual(await ending, { how: 'interrupted', bytes: 6 });
-    writeFileSync(at('status'), 'exited 0 1'); // torn by a power cut
-    assert.deepEqual(await on.machine.follow(it.id, 6, seen.sink), { how: 'interrupted', bytes: 6 });
-    const leader = Number(readFileSync(at('stage'), 'utf8'));
-    await on.machine.stop(it.id, true); // what is left of it can still be ended
-    await eventually(() => !isAlive(leader));
-  });
-
   it('is not held up by a slow sink, and every piece is awaited', { timeout: 120_000 }, async () => {
     const it = job(`head -c ${64 * 1024 * 1024} /dev/zero | tr '\\0' x`, { timeoutMs: 100_000 });
     await on.machine.start(it);
@@ -232,12 +215,3 @@ onEachHost('a job on', on => {
 
 const isEnded = async (machine: Machine, id: string) =>
   (await machine.jobs()).some(each => each.id === id && each.state === 'ended');
-
-function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch {
-    return false;
-  }
-}

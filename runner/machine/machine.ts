@@ -40,11 +40,13 @@ export type Ending =
       sha256: string;
       /** It read from its terminal, where nobody could type. */
       asked?: true;
+      /** The host's disk had no room for its output, which ended it. */
+      full?: true;
       /** What it had started and no signal has ended. */
       left?: Process[];
     }
-  /** No status and another boot id: the machine restarted under it. `bytes` is what was kept. */
-  | { how: 'interrupted'; bytes: number };
+  /** It has no status, and no longer runs. Unless it was `killed`, the machine restarted. `bytes` is what was kept. */
+  | { how: 'interrupted'; bytes: number; killed?: true; full?: true; left?: Process[] };
 
 export interface Process {
   name: string;

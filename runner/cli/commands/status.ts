@@ -29,7 +29,7 @@ const STATES = `States:
                  step that it depends on has changed since
   ~ drifted      the step is done, but its check fails now
   … lost         the connection is lost, and the step continues on its machine
-  ↯ interrupted  the machine restarted while the step was running
+  ↯ interrupted  the machine restarted during the step, or the step was killed
   – skipped      the drill can't be done on a real machine
   ⌛ hands        the step waits for you to do something`;
 

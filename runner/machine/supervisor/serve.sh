@@ -7,6 +7,7 @@
 #   bash serve.sh ROOT WORK UNITS     one request of the runner, read from stdin. ROOT: where things are kept;
 #                                     WORK: where steps run; UNITS: systemd units to use, `system`, `user` or `none`
 #   bash supervise.sh DIR ID UNITS    runs the job in DIR; detached, started by start.sh
+#   bash supervise.sh DIR ID UNITS adopt   goes on with a job whose supervisor was killed; started by attach.sh
 #   bash -c '. stage.sh'              inside the terminal: prepares it, runs the script
 #   BASH_ENV=tell.sh bash …           what the bash of a script reads first: it tells which command ended the script
 #   bash reap.sh ID DIR SIGNAL        signals everything that belongs to a job
@@ -21,9 +22,10 @@
 #   pid      of the supervisor      stage   of the session leader in the terminal      unit   systemd's, if any
 #   known    "pid birth" of what was signalled                 left     "NAME:PID …": what no signal has ended
 #   unattended   nobody can type                               asked    somebody read what nobody typed
+#   began    ms since boot         main    "STATUS UPTIME" at the script's end      full   the disk was full
 #   status   "exited|timeout|stopped STATUS MILLISECONDS BYTES SHA256 ." in one write; a torn one counts as none
 #
-# No `status` and no supervisor: the machine was restarted under the job (or somebody killed the supervisor).
+# No `status` and no supervisor: the machine was restarted under the job, or the supervisor was killed.
 #
 # A word to the runner is a marked line on stderr; stdout carries the bytes of a step.
 

@@ -17,6 +17,8 @@ export TERM=xterm-256color KFS_JOB=${kfs_spool##*/}
 . "$kfs_spool/env"
 BASH_ENV='$KFS_SUPERVISOR/tell.sh' KFS_SUPERVISOR=$kfs_here bash -euo pipefail "$kfs_spool/script" 2>&9 9>&-
 kfs_status=$?
+read -r kfs_began _ </proc/uptime
+echo "$kfs_status $kfs_began" >"$kfs_spool/main"
 echo "main $kfs_status" 1<>"$kfs_spool/ctl"
 
 # Whether another process of this session lives. Process ids are given in turn, so it is one of those between ours
@@ -40,7 +42,6 @@ left_behind() {
 }
 
 # When the leader goes, the kernel hangs up on the rest of its session.
-read -r kfs_began _ </proc/uptime
 while left_behind; do
   read -r -t 0.02 _ <>"$kfs_spool/ready" # a short sleep
   read -r kfs_now _ </proc/uptime

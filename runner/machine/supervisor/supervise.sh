@@ -1,4 +1,4 @@
-# The supervisor itself: DIR ID UNITS. One loop, woken by a word on `ctl` or by the clock.
+# The supervisor itself: DIR ID UNITS [adopt]. One loop, woken by a word on `ctl` or by the clock.
 #
 # When the script has ended, the step has ended: that is its status and duration. Processes that it left behind in
 # its session may keep the terminal for LINGER ms more (so that a `tee` can write its last line); then the
@@ -53,12 +53,13 @@ settle() {
 heard() {
   case $1 in
     main)
-      status=$2 phase=left ended=$now deadline=$((now + LINGER))
+      status=$2 phase=left ended=${ended:-$now} deadline=$((now + LINGER))
       digest # script waits 10 ms for more output: time enough, as a rule
       ;;
     gone)
+      [[ $phase != run || -e $dir/main ]] || broke
       status=${status:-$2} phase=gone
-      rm "$dir/terminal" # its number may be another's soon
+      rm -f "$dir/terminal" # its number may be another's soon
       ;;
     TERM | KILL)
       [[ $phase == run ]] && how=stopped phase=stopping deadline=$((now + PATIENCE))
@@ -66,6 +67,14 @@ heard() {
       end_all "$1"
       ;;
   esac
+}
+
+# The terminal has ended before the script, which must not go on where nobody sees it. A full disk does that.
+broke() {
+  local blocks bytes
+  read -r blocks bytes < <(stat --file-system --format '%a %S' "$dir")
+  ((blocks * bytes > 1048576)) || : >"$dir/full"
+  end_all TERM
 }
 
 # Signals all, and notes when those that still live are to be killed.
@@ -146,35 +155,45 @@ digest() {
 record() {
   local sum
   [[ $units != system || ! -e $dir/unit ]] || sync --file-system /
+  [[ -n $how$status ]] || { : >"$dir/status" && return; } # adopted, and the script's end is unknown
   [[ -e $dir/stage ]] || cat "$dir/err" >&3 # no terminal was to be had: say why
   measure
   ((digested == size)) || digest
   read -r sum _ <&4
-  echo "${how:-exited} $status $((${ended:-$now} - began)) $size $sum ." >"$dir/status"
+  echo "${how:-exited} ${status:-137} $((${ended:-$now} - began)) $size $sum ." >"$dir/status"
   exec 9>&-
   sync "$dir/out" "$dir/timing" "$dir/status" "$dir"
 }
 
+# Claims the job, and starts its terminal.
+begin() {
+  exec 6<>"$dir/ready"
+  echo $$ >"$dir/pid"
+  # The rename is the claim: of two starts of one job, one wins.
+  if ! mv -T "$dir" "$root/jobs/$id" 2>/dev/null; then
+    echo taken >&6
+    exit
+  fi
+  dir=$root/jobs/$id
+  cd "$work" || cd /
+  exec 3>"$dir/out"
+  clock
+  began=$now
+  echo "$began" >"$dir/began"
+  in_terminal 6>&- 9>&- &
+  echo ready >&6
+  exec 6>&-
+  sync "$dir"/{job,script,session,env,pid} "$dir" "$root/jobs" 3>&- 7>&- 9>&- &
+}
+
 # Descriptors: 3 the output, 4 its digest, 6 ready, 7 ctl, 9 alive.
-exec 9<>"$dir/alive" 6<>"$dir/ready" 7<>"$dir/ctl"
+exec 9<>"$dir/alive" 7<>"$dir/ctl"
 read -r _ limit _ _ work <"$dir/job"
-echo $$ >"$dir/pid"
-# The rename is the claim: of two starts of one job, one wins.
-if ! mv -T "$dir" "$root/jobs/$id" 2>/dev/null; then
-  echo taken >&6
-  exit
-fi
-dir=$root/jobs/$id
-trap 'sync "$dir/out" "$dir/timing"; exit 0' TERM # the machine goes down: leave no status
-cd "$work" || cd /
 how='' status='' ended='' kill_at='' digested=-1 phase=run
-exec 3>"$dir/out"
-clock
-began=$now deadline=$((now + limit)) look_at=$((now + GLANCE))
-in_terminal 6>&- 9>&- &
-echo ready >&6
-exec 6>&-
-sync "$dir"/{job,script,session,env,pid} "$dir" "$root/jobs" 3>&- 7>&- 9>&- &
+trap 'sync "$dir/out" "$dir/timing"; exit 0' TERM # the machine goes down: leave no status
+# shellcheck source=/dev/null
+if [[ $4 == adopt ]]; then . "$here/adopt.sh"; else begin; fi
+deadline=$((began + limit)) look_at=$((began + GLANCE))
 while [[ $phase != gone ]]; do
   clock
   if ((now >= deadline)); then

@@ -26,6 +26,15 @@ function stat(pid: number): { pid: number; parent: number; name: string } | unde
   }
 }
 
+/** A process that has ended, and only waits for its parent, doesn't count. */
+export function isAlive(pid: number): boolean {
+  try {
+    return !/\) Z /.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));
+  } catch {
+    return false;
+  }
+}
+
 /** SIGKILL; returns how many there were. */
 export function cut(pids: number[]): number {
   for (const pid of pids) signal(pid, 'SIGKILL');

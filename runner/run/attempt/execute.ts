@@ -146,9 +146,17 @@ export async function withPatience<T>(
 /** undefined for a job that exited with 0. */
 export function verdictOf(active: ActiveRun, ending: Ending, output: string): Verdict | undefined {
   const { host, step } = active;
+  if (ending.full) {
+    const reason = `the disk of ${host} had no space left for the step's output: free some space, then run the step again`;
+    return { outcome: 'failed', reason };
+  }
   switch (ending.how) {
-    case 'interrupted':
-      return { outcome: 'interrupted', reason: `${host} restarted while the step was running` };
+    case 'interrupted': {
+      const reason = ending.killed
+        ? `the step and its supervisor were killed on ${host}, perhaps for lack of memory${stillThere(host, ending.left)}`
+        : `${host} restarted while the step was running`;
+      return { outcome: 'interrupted', reason };
+    }
     case 'timeout': {
       const reason = `the step didn't end within ${duration(step.timeoutMs)}`;
       return { outcome: 'timeout', reason: reason + stillThere(host, ending.left) + unheard(ending) };

@@ -59,6 +59,9 @@ routes:
   - name: everything
     title: Everything
     about: Every lesson and every drill, high availability on three machines, and installation over PXE.
+# `kfs upgrade` runs a new `step` if a later one of its chapter is done. It runs these, too, once their needs are proven:
+# new events, and new steps at the end of a chapter.
+added: []
 # Steps of earlier editions, each with the step that replaces it.
 retired:
   control-first-again: base-inside
@@ -77,6 +80,8 @@ included:
   many-machines/scale-out-files: [scale-defaults-control, scale-defaults-machines, scale-defaults-cluster]
 # A step's former digest, with the one that does the same for every plan that the former accepted. Nothing becomes stale.
 equivalent:
+  # proof-examples-remove, which leaves a namespace alone that no example has created
+  5d315ff89d805b57522cba691d2d1f31566ff6ba0b2560683ee06e0b17ceb32e: d19af1cc0bed970783e3087ddd0cff7dc8c96ce0428459604b717c1da6d89a59
   # ceph-osd, which can also take a partition of the system disk
   9dca0357144a3a69609be46e3bc72fa3503795075435e7ffd83dd7fc8bb8986d: 0be29ad99a765e2e59af254fa4c5ed4f4050b75b5bcfbbded4dbbc98101a653a
   # ceph-osd, which refuses to erase a used disk that is named by its port

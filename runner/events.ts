@@ -150,6 +150,12 @@ export const isComplete = (status: CellStatus): boolean => status === 'done' || 
 /** `broken` from the end of the fault's step until the solution's check passes. */
 export type ExerciseState = 'untried' | 'broken' | 'solved' | 'given up';
 
+export interface VersionChange {
+  component: string;
+  from: string;
+  to: string;
+}
+
 /** Derived state of one step for one subject. */
 export interface Cell {
   step: string;
@@ -159,6 +165,8 @@ export interface Cell {
   reason: string;
   /** For the step that causes the fault of an exercise: how the last attempt stands. */
   exercise?: ExerciseState;
+  /** A run would replace this installed version, which only `kfs upgrade` may do. */
+  newVersion?: VersionChange;
   /** The newest run, if any. */
   run?: string;
   /** When it was last proven, milliseconds since the epoch. */

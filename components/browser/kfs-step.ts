@@ -130,7 +130,7 @@ export class KfsStep extends HTMLElement {
   #row(cell: Cell): StepRow {
     let row = this.#rows.get(cell.subject);
     if (!row) {
-      row = new StepRow(this.#id, cell.subject, this.dataset.kind ?? 'step', {
+      row = new StepRow(this.#id, cell.subject, this.querySelector('.kfs-check') !== null, {
         run: mode => void this.#run(cell.subject, mode),
         output: (run, typing) => this.#toggleOutput(run, typing),
       });

@@ -32,8 +32,8 @@ export class StepRow {
   #busy = false;
   #clock: number | undefined;
 
-  constructor(step: string, subject: string, kind: string, does: Does) {
-    this.#hasCheck = kind === 'step' || kind === 'event';
+  constructor(step: string, subject: string, hasCheck: boolean, does: Does) {
+    this.#hasCheck = hasCheck;
     const on = ` ${step} on ${subject}`;
     const button = (label: string, classes: string, onclick: () => void) =>
       h(

@@ -11,7 +11,7 @@ import { hintWords, noticeWords, recordWords, type StepRecord, whereWords } from
 export interface Display {
   /** What the code frame gets to read of the fence's meta: a title, never a step's attributes. */
   frame: string;
-  /** The text talks about the output, so it's open. That of a read-only step always is. */
+  /** The text talks about the output, so it's open. That of a step without a check always is. */
   output: boolean;
   notes: Note[];
   /** The lines that repeat an earlier step's hardening block, from 0. */
@@ -35,7 +35,7 @@ export function stepElement(
   return element('kfs-step', attributesOf(step), [
     listingOf(step, display),
     ...check,
-    ...outputOf(step, record, display.output || step.kind === 'show'),
+    ...outputOf(step, record, display.output || (!step.check && step.kind !== 'gate')),
     metaOf(step, page, record),
   ]);
 }

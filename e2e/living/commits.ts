@@ -16,7 +16,7 @@ export interface Database {
 }
 
 /** That of the page "Operators and CloudNativePG". */
-export const EXAMPLE: Database = { namespace: 'database', cluster: 'db' };
+export const EXAMPLE: Database = { namespace: 'kfs-database', cluster: 'db' };
 
 const PATIENCE_MS = 10 * 60_000;
 
@@ -141,7 +141,7 @@ async function spanOf({ bin }: StatePaths, id: string): Promise<Span> {
 }
 
 if (import.meta.main) {
-  const [state, verb, name = 'database/db', backup] = process.argv.slice(2);
+  const [state, verb, name = 'kfs-database/db', backup] = process.argv.slice(2);
   const [namespace, cluster] = name.split('/');
   if (!state || !namespace || !cluster || !['start', 'verify'].includes(verb ?? ''))
     throw new Error('usage: commits.ts STATE start|verify [NAMESPACE/CLUSTER] [RESTORED_BACKUP]');

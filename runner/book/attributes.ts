@@ -41,7 +41,7 @@ export const FORMS: Record<string, { form: Form; kinds: readonly StepKind[] }> =
   dhcp: { form: 'flag', kinds: KINDS },
   inturn: { form: 'flag or id', kinds: ['step', 'event', 'gate'] },
   installs: { form: 'flag', kinds: ['step', 'event'] },
-  restarts: { form: 'ids', kinds: ['step', 'event', 'show'] },
+  restarts: { form: 'ids', kinds: ['step', 'event'] },
   founds: { form: 'id', kinds: ['step'] },
   drill: { form: 'flag', kinds: KINDS },
   lesson: { form: 'flag', kinds: ['event', 'show'] },

@@ -135,7 +135,8 @@ const buildsOf = (components = ''): string[] =>
 /** What makes a step another step: what it does and where, not how long it may take. */
 export function digestOf(step: Omit<Step, 'digest'>): string {
   const parts = [
-    step.kind,
+    // Without a check, an event and a show run alike, so a run of one is a run of the other.
+    step.kind === 'event' && !step.check ? 'show' : step.kind,
     step.on,
     step.for ?? '',
     step.handsMs !== undefined,

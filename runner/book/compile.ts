@@ -107,7 +107,7 @@ function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
   };
   const troubles = compiled.flatMap(({ page, parsed }) => troublesOf(parsed.troubles, page.slug, page.title));
   const exercises = compiled.flatMap(({ parsed }) => parsed.exercises);
-  const { hooks = FIRST_HOOKS, procedures, equivalent, retired, routes } = outline.settings;
+  const { hooks = FIRST_HOOKS, procedures, added, equivalent, retired, routes } = outline.settings;
   // An entry with an unknown step is left out, so that no command runs a part of it.
   const existing = <Ids extends string | string[]>(written: Partial<Record<string, Ids>>) =>
     Object.fromEntries(
@@ -120,6 +120,7 @@ function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
     ...contents,
     hooks: existing(hooks),
     ...(procedures && { procedures: existing(procedures) }),
+    ...(added && { added }),
     ...(equivalent && { equivalent }),
     ...(retired && { retired }),
     ...(routes && { routes: routes.map(route => routeOf(route, contents)) }),

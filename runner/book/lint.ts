@@ -24,6 +24,7 @@ import { type KnownSteps, knownStepFindings } from './rules/known-steps.ts';
 import { links, type Site } from './rules/links.ts';
 import { oneForm } from './rules/one-form.ts';
 import { pythonPrograms } from './rules/python-programs.ts';
+import { harmFindings } from './rules/read-only.ts';
 import { referenceFindings } from './rules/references.ts';
 import { stepTexts, type TextRule } from './rules/rule.ts';
 import { secrets } from './rules/secrets.ts';
@@ -92,6 +93,7 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
       ...linted.flatMap(({ findings }) => findings),
       ...turnFindings(book.manifest),
       ...drillFindings(book.manifest),
+      ...harmFindings(book.manifest),
       ...referenceFindings(book.outline, book.manifest),
       ...(options.known && book.findings.length === 0 ? knownStepFindings(options.known, book.manifest) : []),
     ]),

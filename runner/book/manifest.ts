@@ -216,6 +216,8 @@ export interface Manifest {
   hooks: Hooks;
   /** The steps that a command runs, in its own order. */
   procedures?: Record<string, string[]>;
+  /** Steps that an upgrade gives to every cluster that has what they need, wherever they are in the book. */
+  added?: string[];
   /** The ids of earlier editions' steps, each with the step that replaces it. */
   retired?: Record<string, string>;
   /** A step's former digest, with the one that does the same wherever the former could run. */

@@ -61,6 +61,7 @@ const bookSchema = fields({
     .optional(),
   procedures: z.record(text, names).optional(),
   routes: z.array(route).optional(),
+  added: names.optional(),
   retired: z.record(text, text).optional(),
   included: z.record(text, names).default({}),
   equivalent: z.record(digest, digest).optional(),

@@ -14,6 +14,7 @@ import { assertHere } from '../journal/handover.ts';
 import { loadPlan } from '../plan/load.ts';
 import { buildRecord } from '../publish/record-file.ts';
 import { readCells } from '../run/cells/read-cells.ts';
+import type { SeriesOptions } from '../run/runner.ts';
 import { type Obstacle, obstacleInWords } from '../run/series/rounds.ts';
 import { type Globals, paint, teller } from './context.ts';
 import { reportFile } from './terminal/report-file.ts';
@@ -33,10 +34,16 @@ export const withProcedureOptions = (command: Command): Command =>
     .option('--verbose', 'show the output of all steps, not only of failed ones')
     .option('--record <file>', 'write the record of this run (see kfs record --help)');
 
-/** `destroy` names the machines whose disks the steps may erase. */
+/** `destroy` names the machines whose disks the steps may erase, and `upgrades` lets them change a version. */
 export async function operate<T>(
   context: Globals,
-  { dryRun, record, verbose = false, destroy = [] }: ProcedureFlags & { destroy?: string[] },
+  {
+    dryRun,
+    record,
+    verbose = false,
+    destroy = [],
+    upgrades,
+  }: ProcedureFlags & Pick<SeriesOptions, 'destroy' | 'upgrades'>,
   work: (operator: Operator) => Promise<T>,
 ): Promise<T> {
   assertHere(context.paths.journal);
@@ -58,7 +65,7 @@ export async function operate<T>(
         showSeries(
           runner,
           selection,
-          { mode, destroy, keepGoing: mode === 'check' },
+          { mode, destroy, upgrades, keepGoing: mode === 'check' },
           { verbose, part: { after } },
           context,
         ),

@@ -59,7 +59,6 @@ export const STEPS = {
     rollBack: 'upgrade-os-back',
     boot: 'upgrade-os-try',
   },
-  backup: { collect: 'backup-tree' },
   shutdown: { unit: 'shutdown-unit' },
   /** From each of these steps on, `kfs health` expects that part of the cluster. */
   health: {

@@ -32,6 +32,7 @@ const request = z.discriminatedUnion('type', [
       keepGoing: flag,
       prove: flag,
       twice: flag,
+      upgrades: flag,
       unattended: flag,
       destroy: names.optional(),
       size: size.optional(),

@@ -16,12 +16,17 @@ interface Reserved {
 
 /** The first row that matches decides. */
 const RESERVED: Reserved[] = [
-  { names: /^(kube-.*|default|storage|kfs-people|kfs-debugging)$/, owner: 'the cluster', permits: [] },
+  { names: /^(kube-.*|default|storage|kfs-people)$/, owner: 'the cluster', permits: [] },
+  {
+    names: /^kfs-(debugging|first-week|refusals|balancer|token|database|restore|alerts-drill)$/,
+    owner: "the book's steps",
+    permits: [],
+  },
   { names: /^(metallb|cnpg|flux|acme)-system$/, owner: 'the cluster', permits: [] },
   { names: /^front-door$/, owner: 'the cluster', permits: ['site'] },
   { names: /^metrics$/, owner: 'the cluster', permits: ['site'], when: 'metrics' },
   {
-    names: /^(book|hello|news|metrics|database|balancer|restore-trial)$/,
+    names: /^(book|hello|news|metrics|database)$/,
     owner: "the book's steps",
     permits: ['site', 'person'],
   },

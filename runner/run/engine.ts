@@ -12,6 +12,7 @@ import type { Plan, PlannedMachine } from '../plan/plan.ts';
 import { renderState } from '../plan/render.ts';
 import { BOOK_FOLDER, type StatePaths } from '../state.ts';
 import type { ActiveRun } from './active-run.ts';
+import { newVersionRefusal } from './attempt/new-version.ts';
 import { rejoinLater, resume } from './attempt/resume.ts';
 import { runCell } from './attempt/run-cell.ts';
 import { identityByName, isOpen } from './cells/history.ts';
@@ -201,6 +202,8 @@ export class Engine implements Runner {
         'refused',
         `step \`${step}\` isn't stale on ${subject}, so there is nothing to accept`,
       );
+    const upgrade = newVersionRefusal(core.cells(), { step, subject });
+    if (upgrade) throw upgrade;
     const inputs = usedBy(found, core.environment(found, subject));
     const identity = core.history.identity(subject);
     void core.emit({ type: 'cell.accepted', at: Date.now(), step, subject, identity, digest, inputs });

@@ -71,6 +71,8 @@ export interface SeriesOptions {
   prove?: boolean;
   /** Every state's check must hold before; running anything is a failure: proves that a second run changes nothing. */
   twice?: boolean;
+  /** Only for `kfs upgrade`, and for a restore that builds a new cluster: steps may change a version. */
+  upgrades?: boolean;
   /** Subjects whose `destroys` steps may run. */
   destroy?: string[];
   /** As in a request. */

@@ -1,6 +1,6 @@
 /**
  * Rules `step-check` and `check-step`: a step and an event have exactly one check, below them in their chapter; a
- * show and a gate have none.
+ * show and a gate have none. The event of a lesson or a drill may test its own result instead.
  */
 import type { ReadFence } from '../attributes.ts';
 import type { Finding } from '../finding.ts';
@@ -14,8 +14,9 @@ export function checkPairs(all: readonly ReadFence[]): Finding[] {
 
 type Problem = Omit<Finding, 'place'>;
 
-function problemOfStep({ id, kind }: ReadFence, all: readonly ReadFence[]): Problem | null {
+function problemOfStep({ id, kind, values }: ReadFence, all: readonly ReadFence[]): Problem | null {
   if (kind !== 'step' && kind !== 'event') return null;
+  if (kind === 'event' && (values.has('lesson') || values.has('drill'))) return null;
   if (all.some(other => other.kind === 'check' && other.id === id)) return null;
   return {
     rule: 'step-check',

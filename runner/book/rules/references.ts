@@ -42,6 +42,7 @@ export function referenceFindings({ settings, source }: Outline, book: Manifest)
 
   for (const key of ['hooks', 'procedures', 'retired', 'included'] as const)
     for (const [name, ids] of Object.entries(settings[key] ?? {})) expect('step', [key, name], ids);
+  expect('step', ['added'], settings.added);
   for (const id of Object.keys(settings.retired ?? {}))
     if (steps.includes(id)) report(['retired', id], 'is still a step', 'remove the step or this line');
   for (const [page, ids] of Object.entries(settings.included)) {

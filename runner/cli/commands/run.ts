@@ -5,7 +5,7 @@ import type { Route } from '../../book/manifest.ts';
 import { routeNamed } from '../../book/routes.ts';
 import { forgetCaughtUp } from '../../cluster/join/absent.ts';
 import { assertKnown, openOrAttach } from '../../cluster/open.ts';
-import { impactText, upgradeAdvice } from '../../cluster/upgrade/impact.ts';
+import { impactText } from '../../cluster/upgrade/impact.ts';
 import { ChapterCheckpoints } from '../../lab/checkpoints/chapters.ts';
 import { chooseRoute, chosenRoute } from '../../run/chosen-route.ts';
 import type { Runner, Selection, SeriesOptions } from '../../run/runner.ts';
@@ -143,14 +143,10 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
     const shown = { ...flags, restored: begun.restored };
     if (begun.selection && !flags.twice && !context.json) {
       const [cells, chosen] = [runner.cells(), runner.preview(begun.selection)];
-      process.stderr.write(
-        impactText(
-          runner.manifest(),
-          cells,
-          chosen,
-          step => flags.force === true || asked.selection.what.includes(step),
-        ) + upgradeAdvice(cells, chosen),
-      );
+      const destroysAgain = (step: string) => flags.force === true || asked.selection.what.includes(step);
+      // The engine refuses a new version, so nothing would run.
+      if (!chosen.some(({ step, subject }) => runner.cell(step, subject)?.newVersion))
+        process.stderr.write(impactText(runner.manifest(), cells, chosen, destroysAgain));
     }
     const code = exitCodeOfRound(await showSeries(runner, begun.selection, options, shown, context));
     tellLeftOut(leftOut);

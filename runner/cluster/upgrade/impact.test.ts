@@ -32,7 +32,4 @@ test('a run says which finished steps it does again, and what that interrupts', 
   const named = impactText(manifest, [install], [install], step => step === 'os-install');
   assert.match(named, /^A finished step runs again[\s\S]*os-install/);
   assert.doesNotMatch(named, /Your data stays/);
-  const backups = [cell('backup-tree', 'n1', 'stale')];
-  assert.match(impactText(manifest, backups, backups), /leave out each PVC with the label kfs\/backup=no/);
-  assert.doesNotMatch(text, /kfs\/backup/);
 });

@@ -2,16 +2,9 @@
 import type { Manifest } from '../../book/manifest.ts';
 import type { Cell } from '../../events.ts';
 import { keyOf } from '../../run/cells/subjects.ts';
-import { STEPS } from '../known-steps.ts';
 
 /** A list longer than this is cut, so that the machines and services below it stay on the screen. */
 const SHOWN = 12;
-
-/** Up to 1.0.0 the label had no effect, so a reader may have set it on a volume that matters. */
-const EXCLUDED = [
-  'Backups leave out each PVC with the label kfs/backup=no, which 1.0.0 still saved. The annotation excludes nothing.',
-  '  To list them: kubectl get pvc --all-namespaces --selector=kfs/backup=no',
-];
 
 /** For a person, before the first step begins; empty when nothing is done again. */
 export function impactText(
@@ -45,17 +38,6 @@ export function impactText(
     ...kept.map(
       ({ step }) => `Your data stays: ${step.id} has changed too, but it doesn't erase anything again.`,
     ),
-    ...(ids.includes(STEPS.backup.collect) ? EXCLUDED : []),
     '',
   ].join('\n');
-}
-
-/** For `kfs run`, which installs a new version without the precautions. Empty if no version changes. */
-export function upgradeAdvice(cells: Cell[], asked: { step: string; subject: string }[]): string {
-  const wanted = new Set(asked.map(keyOf));
-  const isNewVersion = ({ status, reason = '' }: Cell) =>
-    status === 'stale' && /^\$KFS_(VERSION|BUILD)_(KUBERNETES|ETCD) /.test(reason);
-  return cells.some(cell => cell.subject !== 'workstation' && wanted.has(keyOf(cell)) && isNewVersion(cell))
-    ? 'This changes a version without a snapshot or a drain. To get both, press Ctrl-C, and run: kfs upgrade\n'
-    : '';
 }

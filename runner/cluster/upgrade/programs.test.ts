@@ -5,7 +5,6 @@ import { keyOf } from '../../run/cells/subjects.ts';
 import { Simulation } from '../../run/testing/simulation.ts';
 import { unsaved } from '../procedure/run.ts';
 import { operatorOf } from '../procedure/testing/operator.ts';
-import { upgradeAdvice } from './impact.ts';
 import { upgradePrograms } from './programs.ts';
 import { among, builtWith, onAll, planOf } from './testing/cluster.ts';
 import { changesTo, installedVersions } from './versions.ts';
@@ -193,10 +192,65 @@ test('wherever an upgrade is interrupted, the next one finishes, and drains no n
   }
 });
 
-test('`kfs run` points to the command when it would change a version', () => {
-  const cellsUnder = (plan: Plan) => old.under(plan).core.cells().all();
-  assert.match(upgradeAdvice(cellsUnder(today), cellsUnder(today)), /kfs upgrade/);
-  assert.equal(upgradeAdvice(cellsUnder(older), cellsUnder(older)), '');
+test('no other series changes a version, or runs a step before it refuses', async () => {
+  for (const selection of [{ what: [] }, { what: [], stale: true }, { what: ['etcd-programs'] }]) {
+    const cluster = old.under(today);
+    await assert.rejects(cluster.run(selection), {
+      message: /change etcd from 3\.7\.2/,
+      next: /kfs upgrade/,
+    });
+    assert.deepEqual(cluster.ran, []);
+  }
+});
+
+test('a first installation takes a new version, because it has nothing that an upgrade could use', async () => {
+  const begun = new Simulation(old.core.book.manifest, older);
+  await begun.run({ what: [], to: 'etcd-start' });
+  const cluster = begun.under(today);
+  await cluster.run({ what: [], to: 'one-machine' });
+  assert.deepEqual(among(cluster.ran, 'etcd-programs'), onAll('etcd-programs'));
+});
+
+/** The cells that an upgrade runs on a finished cluster whose edition lacked these steps. */
+async function addedByUpgrade(ids: string[], added: string[] = []) {
+  const manifest = { ...old.core.book.manifest, added };
+  const steps = manifest.steps
+    .filter(({ id }) => !ids.includes(id))
+    .map(step => ({ ...step, needs: step.needs.filter(id => !ids.includes(id)) }));
+  const earlier = new Simulation({ ...manifest, steps }, today);
+  await earlier.run({ what: [], to: 'one-machine' });
+  const { stage, cluster } = attempt(earlier.under(today, manifest), today);
+  assert.equal(await stage.run(), undefined);
+  return among(cluster.ran, ...ids);
+}
+
+test('an upgrade adds new steps on the workstation, with the requirements above them, but no lesson', async () => {
+  assert.deepEqual(await addedByUpgrade(['storage-guard', 'storage-provisioner', 'storage-kept']), [
+    ...onAll('storage-guard'),
+    'storage-provisioner workstation',
+  ]);
+});
+
+test('an upgrade adds a new event only if the book lists it', async () => {
+  const { id } = old.core.book.manifest.steps.find(
+    step =>
+      step.chapter === 'one-machine/etcd' && step.kind === 'event' && step.on === 'first' && !step.lesson,
+  )!;
+  assert.deepEqual(await addedByUpgrade([id]), []);
+  assert.deepEqual(await addedByUpgrade([id], [id]), [`${id} n1`]);
+});
+
+test('neither a run nor an upgrade repeats a finished lesson whose text has changed', async () => {
+  const { manifest } = old.core.book;
+  const taught = manifest.steps.filter(step => step.lesson || (step.example && step.kind === 'event'));
+  const steps = manifest.steps.map(step => (taught.includes(step) ? { ...step, digest: 'newer' } : step));
+  const cluster = old.under(older, { ...manifest, steps });
+  assert.deepEqual(workOf(cluster.core.book, cluster.core.cells(), [], true), []);
+  const results = await cluster.run({ what: [] });
+  const repeated = results.filter(
+    ({ step, reason }) => taught.some(({ id }) => id === step) && reason === '',
+  );
+  assert.deepEqual(repeated, []);
 });
 
 test("a machine gives the API's address away before its etcd or API server restarts", () => {

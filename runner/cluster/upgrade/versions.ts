@@ -1,5 +1,6 @@
 /** Which versions an upgrade changes, and which changes it refuses. */
 import { KfsError } from '../../../base/errors.ts';
+import type { VersionChange } from '../../events.ts';
 import { COMPONENTS } from '../../plan/versions.ts';
 import type { Cells } from '../../run/cells/derive.ts';
 import { latest } from '../../run/cells/fold.ts';
@@ -10,11 +11,7 @@ export type Versions = Record<string, string>;
 /** By component. There are several while an upgrade is halfway. */
 export type Installed = Record<string, string[]>;
 
-export interface Change {
-  component: string;
-  from: string;
-  to: string;
-}
+export type Change = VersionChange;
 
 /** Their programs work only beside the next minor version. */
 const MINOR_BY_MINOR = ['kubernetes', 'etcd'];

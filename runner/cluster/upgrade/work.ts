@@ -2,6 +2,7 @@
 import { leavesOut } from '../../book/left-out.ts';
 import type { Step } from '../../book/manifest.ts';
 import type { Cell } from '../../events.ts';
+import { ofLab } from '../../plan/plan.ts';
 import type { Cells } from '../../run/cells/derive.ts';
 import { latest } from '../../run/cells/fold.ts';
 import { type Book, type CellRef, keyOf } from '../../run/cells/subjects.ts';
@@ -34,31 +35,59 @@ export function workOf(book: Book, cells: Cells, changes: Change[], adds = false
   const chosen = [...stale, ...book.cells().filter(ref => isAffected(ref, book.step(ref.step)!))].filter(
     ref => belongs(cells, book.step(ref.step)!, ref),
   );
-  const needs = chosen.flatMap(({ step, subject }) => cells.unproven(book.step(step)!, subject));
-  const keys = new Set([...chosen, ...needs.filter(ref => latest(cells.folded(ref)))].map(keyOf));
-  for (const cell of adds ? additions(book, cells, needs) : [])
-    if (cells.unmet(book.step(cell.step)!, cell.subject, ref => keys.has(keyOf(ref))).length === 0)
-      keys.add(keyOf(cell));
+  const keys = new Set(chosen.map(keyOf));
+  const needs = chosen.flatMap(({ step, subject }) => cells.unmet(book.step(step)!, subject).flat());
+  for (const ref of needs) if (latest(cells.folded(ref))) keys.add(keyOf(ref));
+  if (adds) {
+    const wanted = new Set([...needs, ...additions(book, cells)].map(keyOf));
+    const missing = book.cells().filter(ref => wanted.has(keyOf(ref)) && !latest(cells.folded(ref)));
+    for (const ref of missing) for (const key of withNeeds(book, cells, ref, keys) ?? []) keys.add(key);
+  }
   return cells.all().filter(cell => keys.has(keyOf(cell)));
 }
 
-/** The settings that were never made, although other work `needs` them, or a machine has come further in their chapter. */
-function additions(book: Book, cells: Cells, needs: CellRef[]): Cell[] {
+/** The settings that were never made, although the reader has passed their place, and those that the book lists. */
+function additions(book: Book, cells: Cells): Cell[] {
   const all = cells.all();
-  const needed = new Set(needs.map(keyOf));
-  return all.filter((cell, index) => {
+  const ran = all.filter(cell => latest(cells.folded(cell)));
+  const position = new Map(book.manifest.steps.map(({ id }, index) => [id, index]));
+  const isPassed = (step: Step, { subject }: Cell) =>
+    ran.some(
+      other =>
+        book.step(other.step)!.chapter === step.chapter &&
+        position.get(other.step)! > position.get(step.id)! &&
+        (other.subject === subject || [subject, other.subject].includes('workstation')),
+    );
+  return all.filter(cell => {
     const step = book.step(cell.step)!;
-    const isChoice =
-      step.destroys || step.handsMs || step.either || step.notRun || leavesOut('addition', step);
-    if (cell.status !== 'todo' || step.kind !== 'step' || isChoice || !belongs(cells, step, cell))
-      return false;
-    const isFurther = (other: Cell) =>
-      other.subject === cell.subject &&
-      book.step(other.step)!.chapter === step.chapter &&
-      latest(cells.folded(other));
-    return needed.has(keyOf(cell)) || (step.on !== 'workstation' && all.slice(index + 1).some(isFurther));
+    if (latest(cells.folded(cell))) return false;
+    if (book.manifest.added?.includes(step.id)) return true;
+    const isChoice = step.handsMs || step.either || step.notRun || step.byHand || step.unless;
+    return step.kind === 'step' && !isChoice && isPassed(step, cell);
   });
 }
+
+/**
+ * The keys of a new cell, and of those that must run before it. Undefined if it would carry on where the reader has
+ * stopped: with a machine that hasn't joined, or with a part of the book that is still to do.
+ */
+function withNeeds(book: Book, cells: Cells, ref: CellRef, planned: Set<string>): string[] | undefined {
+  const step = book.step(ref.step)!;
+  if (step.destroys || leavesOut('addition', step) || !belongs(cells, step, ref)) return undefined;
+  if (step.labOnly && !ofLab(book.plan)) return undefined;
+  if (ref.subject !== 'workstation' && !hasJoined(book, cells, ref.subject)) return undefined;
+  const needs = cells.unmet(step, ref.subject, need => planned.has(keyOf(need))).flat();
+  // A requirement changes nothing, so it comes along.
+  const gates = needs.map(need =>
+    book.step(need.step)!.kind === 'gate' ? withNeeds(book, cells, need, planned) : undefined,
+  );
+  return gates.includes(undefined) ? undefined : [keyOf(ref), ...gates.flatMap(keys => keys ?? [])];
+}
+
+const hasJoined = (book: Book, cells: Cells, machine: string): boolean =>
+  book.manifest.steps.some(
+    ({ id, on }) => on !== 'workstation' && latest(cells.folded({ step: id, subject: machine })),
+  );
 
 const belongs = (cells: Cells, step: Step, { subject }: CellRef): boolean =>
   step.kind !== 'show' &&

@@ -19,6 +19,7 @@ import { inTurn } from './in-turn.ts';
 import { checkFailed, type Looked, look, recordLook, settle, silence } from './look.ts';
 import { see, waitForBoot } from './machine-seen.ts';
 import { NEVER_STARTED, saysNeverStarted } from './never-started.ts';
+import { newVersionRefusal } from './new-version.ts';
 import { notReinstalled } from './not-reinstalled.ts';
 import { unprovenNeed } from './unproven-need.ts';
 
@@ -29,6 +30,8 @@ export interface Asked {
   prove?: boolean;
   /** What a step that destroys has made stays as long as its check holds, whatever has changed in the text or the plan. */
   keep?: boolean;
+  /** It's a part of an upgrade or a restore, so it may change a version. */
+  upgrades?: boolean;
 }
 
 const STOPPED: Verdict = { outcome: 'stopped', reason: 'you stopped the step' };
@@ -42,6 +45,9 @@ export async function work(core: Core, active: ActiveRun, asked: Asked): Promise
   if (untimely) return untimely;
   if (step.kind === 'gate') return gate(core, active);
   if (fields.mode === 'check') return recheck(core, active);
+  const upgrade =
+    !asked.upgrades && newVersionRefusal(core.cells(), { step: step.id, subject: active.subject });
+  if (upgrade) return refusal(upgrade);
   const rehearsal = refuseRehearsal(core, active);
   if (rehearsal) return rehearsal;
   const before = step.kind === 'step' ? await checkBefore(core, active, asked) : undefined;

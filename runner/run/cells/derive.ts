@@ -8,10 +8,11 @@
  * Gates and shows build nothing and an event has happened, so that only their own text and values make those
  * stale; and a gate never makes stale what comes after it. Nor does a step whose list of machines has got longer:
  * it is stale by itself, because it must know of the new one. Nor does one with another check, or that installs or
- * starts a program of another version or build.
+ * starts a program of another version or build. A finished lesson is never stale.
  */
+import { leavesOut, onlyTeaches } from '../../book/left-out.ts';
 import type { Step } from '../../book/manifest.ts';
-import type { Cell } from '../../events.ts';
+import type { Cell, VersionChange } from '../../events.ts';
 import { CellMap } from './cell-map.ts';
 import { exerciseState } from './exercise-state.ts';
 import { differing, type Folded, fold, invalidating, latest } from './fold.ts';
@@ -31,6 +32,7 @@ export interface Sources {
 }
 
 export const ONLY_IN_LAB = "this drill can't be done on a real machine";
+const VERSION = 'KFS_VERSION_';
 const WITHOUT_EXAMPLES = 'you have removed the examples';
 const REBUILT = 'this cluster comes from a backup';
 const ONLY_ASKED = 'it runs only by its name, or by the command on its page';
@@ -58,10 +60,12 @@ export class Cells {
     const folded = this.folded(ref);
     const { book, history } = this.#sources;
     const exercise = step.exercise && book.manifest.exercises?.find(({ fault }) => fault === step.id);
+    const newVersion = this.newVersion(ref);
     return {
       ...ref,
       ...(exercise && { exercise: exerciseState(history, exercise, ref.subject) }),
       ...this.#status(step, ref.subject, folded),
+      ...(newVersion && { newVersion }),
       ...(folded.run && { run: folded.run.started.run }),
       ...(folded.provenAt !== undefined && { provenAt: folded.provenAt }),
       ...(folded.durationMs !== undefined && { durationMs: folded.durationMs }),
@@ -128,6 +132,29 @@ export class Cells {
   /** Why it is stale, whatever has happened to it since it was proven; undefined when it is not. */
   stale(ref: CellRef): string | undefined {
     return this.#once(this.#stale, ref, differing);
+  }
+
+  /**
+   * The installed version that a run of the cell would replace. Until pods can have volumes, there is none: such a
+   * cluster has nothing to lose, and lacks the parts that an upgrade uses.
+   */
+  newVersion(ref: CellRef): VersionChange | undefined {
+    const { book } = this.#sources;
+    const step = book.step(ref.step);
+    const proof = latest(this.folded(ref));
+    // The alternatives only fill the mirror.
+    if (step?.kind !== 'step' || !proof || step.either || leavesOut('upgrade', step)) return undefined;
+    const names = step.variables.filter(name => name.startsWith(VERSION) && proof.inputs[name]);
+    const volumes = { step: book.manifest.hooks.volumes ?? '', subject: 'workstation' };
+    if (names.length === 0 || !latest(this.folded(volumes))) return undefined;
+    const now = this.inputs(step, ref.subject);
+    return names
+      .map(name => ({
+        component: name.slice(VERSION.length).toLowerCase(),
+        from: proof.inputs[name]!,
+        to: now[name] ?? '',
+      }))
+      .find(({ from, to }) => from !== to);
   }
 
   /** Why what stands on it is stale with it. */
@@ -217,7 +244,7 @@ export class Cells {
   #findStale(ref: CellRef, differ: typeof differing): string | undefined {
     const step = this.#sources.book.step(ref.step);
     const version = latest(this.folded(ref));
-    if (!step || !version) return undefined;
+    if (!step || !version || onlyTeaches(step)) return undefined;
     if (
       differ === differing ? !this.isSame(version.digest, step.digest) : this.#doesOther(step, version.digest)
     )

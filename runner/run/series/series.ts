@@ -1,7 +1,9 @@
 /** Many cells in the book's order: step after step, each on its subjects side by side or in turn. */
 
 import { KfsError } from '../../../base/errors.ts';
+import { onlyTeaches } from '../../book/left-out.ts';
 import type { Step } from '../../book/manifest.ts';
+import { newVersionRefusal } from '../attempt/new-version.ts';
 import { endOfOthersLeft } from '../attempt/resume.ts';
 import { newRunId, runCell } from '../attempt/run-cell.ts';
 import { latest } from '../cells/fold.ts';
@@ -32,6 +34,7 @@ export async function runSeries(
   settings: SeriesSettings,
 ): Promise<RunResult[]> {
   const selection = selectionFor(asked, options);
+  assertNoNewVersion(core, asked, options);
   const results: RunResult[] = [];
   const aborted = new Promise<void>(resolve => {
     options.signal?.addEventListener('abort', () => resolve(), { once: true });
@@ -71,6 +74,15 @@ export async function runSeries(
   }
   // A copy: what goes on after an abort is not part of the answer.
   return [...results];
+}
+
+/** Before the first step, because the steps around a new version belong to its upgrade, too. */
+function assertNoNewVersion(core: Core, selection: Selection, options: SeriesOptions): void {
+  if (options.mode === 'check' || options.twice || options.upgrades) return;
+  for (const ref of preview(core, selection)) {
+    const refusal = newVersionRefusal(core.cells(), ref);
+    if (refusal) throw refusal;
+  }
 }
 
 /** Checks cause no faults, so those of drills need no permission. */
@@ -118,9 +130,7 @@ async function runOne(
   const settled =
     options.mode === 'check'
       ? undefined
-      : (happened(core, planned, subject, options) ??
-        again(core, step, subject, options) ??
-        seen(core, planned, subject, options));
+      : (happened(core, planned, subject, options) ?? again(core, step, subject, options));
   if (settled) return settled;
   // A step by itself is refused while another one is there; a series takes its turn.
   await endOfOthersLeft(core, step, hostOf(step, subject), by);
@@ -140,6 +150,7 @@ async function runOne(
     ...(prove && step.kind === 'step' && { prove }),
     ...(destroy?.includes(subject) && { confirm: subject }),
     ...(!planned.named && { keep: true }),
+    ...(options.upgrades && { upgrades: true }),
   });
 }
 
@@ -149,37 +160,30 @@ function endOfSameCell(core: Core, { id }: Step, subject: string): Promise<RunRe
   return runs.find(active => active.step.id === id && active.subject === subject && active.onHost)?.result;
 }
 
-/** An event happens once a digest, and when it is asked for by name. */
+/** What is finished without a check to look at first runs again only by its name: an event, and what only shows. */
 function happened(
   core: Core,
   { step, named }: Planned,
   subject: string,
   options: SeriesOptions,
 ): RunResult | undefined {
-  if (step.kind !== 'event' || options.mode === 'force') return undefined;
-  const run = doneWithThisText(core, step, subject);
+  if (!['event', 'show'].includes(step.kind) || options.mode === 'force') return undefined;
+  const run = finishedBy(core, step, subject);
+  if (step.kind === 'show')
+    return run === undefined || named || core.cells().stale({ step: step.id, subject }) !== undefined
+      ? undefined
+      : nothingToDo(run, step, subject, 'the step has already run and changes nothing');
   if (run !== undefined && (!named || options.twice))
     return nothingToDo(run, step, subject, 'the one-time step has already run');
   return options.twice ? wouldRun(step, subject, "the one-time step hasn't run with this text") : undefined;
 }
 
-/** In a second run, what only shows something need not do so once more. */
-function seen(
-  core: Core,
-  { step, named }: Planned,
-  subject: string,
-  options: SeriesOptions,
-): RunResult | undefined {
-  if (!options.twice || step.kind !== 'show' || named) return undefined;
-  const run = doneWithThisText(core, step, subject);
-  if (run === undefined) return undefined;
-  return nothingToDo(run, step, subject, 'the step has already run and changes nothing');
-}
-
-/** The run by which the cell is done, unless that was another text. */
-function doneWithThisText(core: Core, step: Step, subject: string): string | undefined {
+/** The run by which the cell is done. Only for a lesson may that have been another text. */
+function finishedBy(core: Core, step: Step, subject: string): string | undefined {
   const folded = core.cells().folded({ step: step.id, subject });
-  const isDone = folded.settled === 'done' && latest(folded)?.digest === step.digest;
+  const isDone =
+    folded.settled === 'done' &&
+    (onlyTeaches(step) || core.cells().isSame(latest(folded)?.digest ?? '', step.digest));
   return isDone ? (folded.run?.started.run ?? newRunId()) : undefined;
 }
 
@@ -225,7 +229,7 @@ export function destroying(core: Core, selection: Selection): Required<Previewed
     if (ref.destroys === undefined) return false;
     const step = core.step(ref.step);
     const named = selection.what.includes(step.id);
-    if (step.kind === 'event') return named || doneWithThisText(core, step, ref.subject) === undefined;
+    if (step.kind === 'event') return named || finishedBy(core, step, ref.subject) === undefined;
     const isMade = ['done', 'drifted'].includes(core.cells().folded(ref).settled);
     return !isMade || (named && core.cells().stale(ref) !== undefined);
   });

@@ -71,12 +71,12 @@ export class Simulation {
     });
   }
 
-  run(selection: Selection): Promise<RunResult[]> {
+  run(selection: Selection, upgrades = false): Promise<RunResult[]> {
     const runCell = async (_core: Core, request: RunRequest) => this.#runCell(request);
     return runSeries(
       this.core,
       selection,
-      { by: 'test', mode: 'run' },
+      { by: 'test', mode: 'run', upgrades },
       { parallel: 4, refreshPlan: () => false, runCell },
     );
   }

@@ -149,7 +149,7 @@ async function everything(flags: Flags, command: Command): Promise<void> {
   };
   if (flags.dryRun) return operate(context, flags, async one => printCells(context, stageOf(one).cells()));
   const destroy = await readyMachines(context, flags);
-  const obstacle = await operate(context, { ...flags, destroy }, operator => {
+  const obstacle = await operate(context, { ...flags, destroy, upgrades: true }, operator => {
     const stage = stageOf(operator);
     chooseForSteps(paths, id);
     noteTarget(paths, target);

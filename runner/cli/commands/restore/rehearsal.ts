@@ -76,7 +76,7 @@ async function rehearse(flags: Flags, command: Command): Promise<void> {
   const { paths, progress } = prepared;
   forgetCluster(process.env, real.paths);
   const destroy = loadPlan(paths.plan).machines.map(({ name }) => name);
-  const obstacle = await operate({ ...real, paths }, { ...flags, destroy }, operator =>
+  const obstacle = await operate({ ...real, paths }, { ...flags, destroy, upgrades: true }, operator =>
     rebuild(operator, progress, { rehearsal: true }).run(),
   );
   const keeps = `The lab is still running. To end it: kfs --state ${paths.root} lab down`;

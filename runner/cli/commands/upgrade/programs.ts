@@ -25,7 +25,7 @@ export async function programs(context: Globals, flags: UpgradeFlags): Promise<v
     await (await openOrAttach(context)).close();
     decision.savePlan();
   }
-  await operate(context, flags, async operator => {
+  await operate(context, { ...flags, upgrades: true }, async operator => {
     const stage = decision.stage(operator);
     announce(
       context,

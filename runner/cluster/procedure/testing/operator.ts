@@ -20,7 +20,7 @@ export function operatorOf(cluster: Simulation) {
           results: [{ ...cell, run: '', outcome: 'failed', reason: '', durationMs: 0 }],
           stopped: false,
         };
-      const results = await cluster.run(selection);
+      const results = await cluster.run(selection, true);
       operator.asked.push(...results.map(keyOf));
       return { results, stopped: false };
     },

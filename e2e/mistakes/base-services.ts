@@ -49,7 +49,12 @@ echo damaged >>"$file"`,
     },
     try: ['check', 'base-registry-fill'],
     row: '/data: FAILED … did NOT match',
-    cure: 'row',
+    cure: {
+      workstation: `on() { ssh -F "$KFS_SSH_CONFIG" n1 sudo "$@"; }
+file=$(on find /var/lib/registry/docker/registry/v2/blobs -name data -size +1M -print -quit)
+good=$(find "$KFS_STATE/mirror/images" -name "$(basename "$(dirname "$file")")" -print -quit)
+on dd of="$file" status=none < "$good"`,
+    },
     holds: ['check', 'base-registry-fill', 'base-registry-start'],
   },
 ];

@@ -212,6 +212,12 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
       addressesOf(plan, 'all').join(' '),
     ),
   ),
+  holding(
+    'machines',
+    cluster('KFS_ADDRESSES_CSV', 'the same addresses, separated by commas', plan =>
+      addressesOf(plan, 'all').join(', '),
+    ),
+  ),
   ...ROLES.flatMap(role => [
     holding(
       'machines',

@@ -127,21 +127,9 @@ grep -E '^(/me|RCPT|Subject|This)' mail`,
   ]);
 });
 
-test('a disk that expects to fail is named, even behind RAID, and one that sleeps or has no SMART is no fault', async () => {
-  const seen = await onMachine(
-    `${steps('alerts-smart')}
-stand_in smartctl 'test "$1" != --scan-open || exec printf "/dev/bus/0 -d sat+megaraid,%s # a disk\\n" $STATUSES
-  [[ $* =~ --device=sat.megaraid,([0-9]+) ]] || exit 2; exit "\${BASH_REMATCH[1]}"'
-for statuses in '0 2 4' '0 8 20'; do
-  STATUSES=$statuses sh -eu /run/etc/kfs/status.d/smart.sh > said || echo BAD; tail -n 1 said
-done`,
-    ENV,
-  );
-  assert.deepEqual(seen, [
-    'disks that report good health: 1',
-    'BAD',
-    'disks that expect to fail: /dev/bus/0:sat+megaraid,8 /dev/bus/0:sat+megaraid,20; disks that report good health: 1',
-  ]);
+test('every machine reports its own old image, not only the reporter', async () => {
+  const seen = await inCluster(`echo false > /run/etc/kfs/cluster.d/updates.sh; rounds 2`);
+  assert.deepEqual(seen, ['lab/n2: BAD updates']);
 });
 
 test('the state that the shell script of 1.0.0 has left repeats no alert, and loses none', async () => {

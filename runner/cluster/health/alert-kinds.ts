@@ -100,7 +100,16 @@ export const ALERT_KINDS = new Map<string, AlertKind>(
       'sudo journalctl -e -p warning _TRANSPORT=kernel',
       PAGES.smart,
     ),
-    smart: urgent('SMART predicts that a disk will fail.', 'sudo smartctl --scan-open', PAGES.smart),
+    smart: urgent(
+      "SMART predicts that a disk will fail, or can't be read.",
+      'sudo smartctl --scan-open',
+      PAGES.smart,
+    ),
+    updates: patient(
+      'The operating system lacks two months of security updates.',
+      'kfs image build --fresh && kfs upgrade --os',
+      PAGES.alerts,
+    ),
   }),
 );
 

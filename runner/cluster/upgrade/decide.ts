@@ -13,7 +13,7 @@ import type { Operator } from '../procedure/run.ts';
 import { action, inOrder } from '../procedure/stages.ts';
 import { imageToLeave, isDue, upgradeOs } from './os.ts';
 import { upgradePrograms } from './programs.ts';
-import { assertDecided, assertFits, lookAtRoot, readImage } from './roots.ts';
+import { assertDecided, assertFits, assertRecent, lookAtRoot, readImage } from './roots.ts';
 import { assertNoSkip, assertWayDown, changesTo, installedVersions } from './versions.ts';
 import * as wayBack from './way-back.ts';
 import { copiesOf, workOf } from './work.ts';
@@ -77,6 +77,8 @@ export async function decideOs(paths: StatePaths, manifest: Manifest, back: bool
   const due = roots.filter(root => isDue(root, { image, back }));
   for (const root of due) assertFits(root, image);
   const progress = new ProcedureProgress(paths, 'upgrade-os');
+  // An interrupted upgrade may have left a node drained, so it ends with the image that it began with.
+  if (!back && progress.about !== `false ${image.digest}`) assertRecent(paths.mirror);
   if (due.length === 0 && progress.about === undefined) return undefined;
   progress.begin(`${back} ${image.digest}`);
   const kept = () => back || wayBack.writeLastImage(paths, image.digest);

@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { test } from 'node:test';
-import { assertDecided, assertFits, lookAtRoot, packageChanges } from './roots.ts';
+import { IMAGE_PATH } from '../../../software/os-image/place.ts';
+import { assertDecided, assertFits, assertRecent, lookAtRoot, packageChanges } from './roots.ts';
 
 const PACKAGES = 'base-files 13.8\nceph-common 18.2.7+ds-1\nless 668-1\n';
 
@@ -40,4 +44,14 @@ test('a machine in its trial is left alone', async () => {
   const trying = await rootOf(`abc\non-trial\n${PACKAGES}`);
   assert.throws(() => assertDecided(trying), /n2 is still in a trial boot/);
   assertDecided(fresh);
+});
+
+test('an image that is older than 30 days, or has no date, is refused', t => {
+  const mirror = mkdtempSync(join(tmpdir(), 'kfs-mirror-'));
+  t.after(() => rmSync(mirror, { recursive: true }));
+  mkdirSync(join(mirror, IMAGE_PATH), { recursive: true });
+  assert.throws(() => assertRecent(mirror), { message: /earlier edition/, next: 'kfs image build --fresh' });
+  writeFileSync(join(mirror, IMAGE_PATH, 'packages.date'), '2027-01-01\n');
+  assertRecent(mirror, Date.parse('2027-01-31'));
+  assert.throws(() => assertRecent(mirror, Date.parse('2027-02-01')), /updates since 2027-01-01/);
 });

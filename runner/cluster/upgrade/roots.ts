@@ -36,6 +36,9 @@ dpkg-query --show --showformat '\${Package} \${Version}\\n'`;
 
 const LOOK_MS = 60_000;
 
+/** Half the age at which the machines' test `updates` fails. */
+const RECENT_MS = 30 * 86_400_000;
+
 /** The image lists its boot loaders, too, which aren't in the root. */
 const LOADERS = /^(shim-signed|systemd-boot-efi-amd64-signed)$/;
 
@@ -57,6 +60,17 @@ export function readImage(mirror: string): Image {
     digest: read('os.raw.zst.sha256').slice(0, 64),
     packages: packagesIn(read('packages.txt').split('\n')),
   };
+}
+
+/** Throws if an upgrade to the mirror's image would leave the machines without a month of security updates. */
+export function assertRecent(mirror: string, now = Date.now()): void {
+  const file = join(mirror, IMAGE_PATH, 'packages.date');
+  const day = existsSync(file) ? readFileSync(file, 'utf8').trim() : '';
+  if (now - Date.parse(day) <= RECENT_MS) return;
+  const since = day ? `since ${day}` : 'since an earlier edition built it';
+  throw new KfsError('refused', `the mirror's image lacks Debian's security updates ${since}`, {
+    next: 'kfs image build --fresh',
+  });
 }
 
 export async function lookAtRoot(machine: Pick<Machine, 'name' | 'capture'>): Promise<Root> {

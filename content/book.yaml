@@ -413,7 +413,7 @@ parts:
             ends: You have deployed a secret, a database, and a chart, and rolled back a commit.
       - slug: renewal
         title: Renewing certificates
-        ends: Every component has a certificate for another year.
+        ends: You know what expires when, and how to renew it.
       - slug: parts
         title: Replacing hardware
         ends: You have replaced a failed disk without losing data.

@@ -181,7 +181,6 @@ purposes:
   /usr/local/share/ca-certificates/$KFS_CLUSTER-root.crt: Your root CA, which has signed the cluster's other CAs.
   /etc/kfs/*.SHA256SUMS: The digests with which the machine verifies its downloads from the mirror.
   /etc/kfs/services-ca.crt: The CA by which the machine verifies the registry.
-  /etc/kfs/sites.crt: A copy of your sites' certificate, so that kfs-status can warn before it expires.
   /etc/etcd/pki/ca.crt: The etcd CA. etcd accepts only clients and members that it has signed.
   /etc/etcd/pki/server.{crt,key}: etcd presents this certificate to its clients.
   /etc/etcd/pki/peer.{crt,key}: etcd's members present this certificate to each other.

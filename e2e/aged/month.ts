@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { BookLab } from '../book/book-lab.ts';
 
-const SAVE = 'a-month-ago';
+export const SAVE = 'a-month-ago';
 const DAYS = 31;
 const DAY_SECONDS = 24 * 60 * 60;
 /** Until everything has started and has renewed what it must: the timer of the snapshots waits for up to ten minutes. */

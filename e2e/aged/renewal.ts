@@ -1,12 +1,9 @@
-/** Certificates that were made ten months ago: there is a notice, and after its command every server has new ones. */
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
+/** Certificates that expire in two months: there is a notice, and after its command every server has new ones. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { inDays } from '../../lab/network/time.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { stepsThatDeliver } from '../../runner/cluster/testing/delivering.ts';
-import { type Change, init } from '../../runner/pki/init.ts';
 import { inventory } from '../../runner/pki/inventory.ts';
+import { DAYS_LEFT, makeExpiring } from '../../runner/pki/testing/expiring.ts';
 import { loadPlan } from '../../runner/plan/load.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import type { BookLab } from '../book/book-lab.ts';
@@ -15,17 +12,11 @@ import { certificatesInUse, type InUse } from './servers.ts';
 /** A kubelet brings a changed Secret to its pods when it looks at them next, and a pod has to read it again. */
 const PATIENCE_MS = 4 * 60_000;
 const PAUSE_MS = 10_000;
-const AGE_DAYS = 300;
-const YEAR_DAYS = 365;
 
 /** What is wrong with it; empty when all is as it should be. `chapters`: those that the lab has done. */
 export async function renew(lab: BookLab, chapters: string[]): Promise<string[]> {
-  const { steps } = await compileBook(CHECKOUT);
-  const done = steps.filter(({ chapter }) => chapters.includes(chapter));
-  const aged = stepsThatDeliver({ steps: done }, age(lab)).map(({ id }) => id);
-  const installed = await lab.run('--force', ...aged);
-  if (installed.status !== 0) return [`the old certificates cannot be installed:\n${installed.output}`];
-  const before = await soon(lab, YEAR_DAYS - AGE_DAYS - 1);
+  await installExpiring(lab, chapters);
+  const before = await soon(lab, DAYS_LEFT - 1);
 
   const status = await lab.kfs('status');
   const notice = /certificates are due for renewal: the first expires in \d+ days\s+→ (kfs renew)/.exec(
@@ -34,13 +25,20 @@ export async function renew(lab: BookLab, chapters: string[]): Promise<string[]>
   if (!notice) return [...before, `kfs status says nothing of certificates that are due:\n${status.output}`];
   const run = await lab.kfs(...words(notice[1]!));
   if (run.status !== 0) return [...before, run.output];
-  return [...before, ...(await soon(lab, YEAR_DAYS - 1))];
+  const ca = inventory(lab.paths.pki).find(({ file }) => file === 'kubernetes/ca.crt')!;
+  return [...before, ...(await soon(lab, ca.daysLeft))];
 }
 
-/** Issues everything but the authorities again, with the keys that are there, as if that had been long ago. */
-function age({ paths }: BookLab): Change[] {
-  for (const { file, isCa } of inventory(paths.pki)) if (!isCa) rmSync(join(paths.pki, file));
-  return init(loadPlan(paths.plan), paths, { now: inDays(-AGE_DAYS) });
+/** Issues everything but the authorities again, as if that had been long ago, and gives it to the steps of these chapters. */
+export async function installExpiring(lab: BookLab, chapters: string[]): Promise<void> {
+  const { steps } = await compileBook(CHECKOUT);
+  const done = steps.filter(({ chapter }) => chapters.includes(chapter));
+  const aged = makeExpiring(loadPlan(lab.paths.plan), lab.paths.pki);
+  const { status, output } = await lab.run(
+    '--force',
+    ...stepsThatDeliver({ steps: done }, aged).map(({ id }) => id),
+  );
+  if (status !== 0) throw new Error(`the old certificates cannot be installed:\n${output}`);
 }
 
 /** Complaints about those that don't have so many days left, once there are none or the time is over. */

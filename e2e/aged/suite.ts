@@ -1,4 +1,4 @@
-/** Slow: what months do to a cluster that was built by the book. */
+/** Slow: what months and years do to a cluster that was built by the book. */
 import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { type BookLab, inBookLab } from '../book/book-lab.ts';
@@ -6,6 +6,7 @@ import { holds } from '../book/trial.ts';
 import type { Counts, Suite, SuiteContext } from '../harness/suite.ts';
 import { startAfterMonth } from './month.ts';
 import { renew } from './renewal.ts';
+import { leaveAlone } from './years.ts';
 
 /** The first chapter that brings certificates to the machine. */
 const FIRST = 'one-machine/etcd';
@@ -15,14 +16,14 @@ const END = 'one-machine/node';
 const TRIALS = {
   'renewed certificates reach every running program': renew,
   'a lab that was saved a month ago starts again': startAfterMonth,
+  'a cluster that nobody touches for three years serves its sites and takes a backup': leaveAlone,
 };
 
 export const agedSuite: Suite = {
   name: 'aged',
   scope: 'full',
-  minutes: 25,
-  about:
-    'certificates are renewed in time and reach every service, and a lab that was saved a month ago works',
+  minutes: 50,
+  about: 'renewed certificates reach every service, and a cluster works a month later, and three years later',
   run: inBookLab('aged', tryAll),
 };
 

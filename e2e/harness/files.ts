@@ -49,6 +49,7 @@ const NAMED = {
     'e2e/living/move-claim.test.ts',
     'e2e/living/spare-root.test.ts',
     'e2e/living/front-door.test.ts',
+    'e2e/living/sites-series.test.ts',
     'e2e/living/gitops-rights.test.ts',
     'e2e/living/route-policy.test.ts',
     'e2e/living/acme.test.ts',

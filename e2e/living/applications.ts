@@ -27,7 +27,7 @@ const TRIALS: Trials = {
   'Chromium logs in only if it has the anchor, and stores a category': store,
   'the category outlives the drills': runDrills,
   'a new site takes a line in the plan, a route, and one run': addSite,
-  "a machine reports the end of the sites' certificate, and the door serves the renewed one": renew,
+  'the door serves the renewed certificate of the sites, and a machine reports its end': renew,
   'the cluster gets a public domain, and Chromium verifies its certificate': addPublicDomain,
   'a failed renewal raises one alert, and no log has the credentials': failRenewal,
   'a node pulls from a registry with a public CA, tokens, and redirects': ({ lab, signal }) =>
@@ -96,15 +96,12 @@ async function addSite(cluster: TestCluster): Promise<string[]> {
 }
 
 async function renew(cluster: TestCluster): Promise<string[]> {
-  const warned = await cluster.lab.root(`
-    openssl req -x509 -newkey ed25519 -noenc -keyout /dev/null -subj /CN=soon -days 59 -out /etc/kfs/sites.crt
-    kfs-status || true`);
   const before = await servedFingerprint(cluster);
   await cluster.steps('renew');
   const issued = new X509Certificate(readFileSync(join(cluster.lab.paths.pki, 'cluster/sites.crt')));
   const served = await servedFingerprint(cluster);
   return [
-    ...lacking(warned, /^BAD +certificates/m),
+    ...lacking(await cluster.lab.root('kfs-status || true'), /^ok +sites .*expires on/m),
     ...(served !== before && served === issued.fingerprint256 ? [] : ['the door serves an old certificate']),
     ...(await cluster.whenWell('health')),
   ];

@@ -1,6 +1,7 @@
 /** Slow: the work of a year on three machines that keep their data. */
 import { loadPlan } from '../../runner/plan/load.ts';
-import { powerOn } from '../book/as-root.ts';
+import { installExpiring } from '../aged/renewal.ts';
+import { asRoot, powerOn } from '../book/as-root.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import type { Suite } from '../harness/suite.ts';
 import { lacking, PATIENCE_MS, type TestCluster, type Trials, tryInOrder } from './trials.ts';
@@ -57,9 +58,21 @@ async function shutDown(cluster: TestCluster): Promise<string[]> {
   return [...lacking(told, /n3 was off after/), ...(await cluster.whenWell('health'))];
 }
 
+const CHAPTERS_WITH_CERTIFICATES = ['etcd', 'base-services', 'control-plane', 'node'].map(
+  name => `one-machine/${name}`,
+);
+
+const SHORTEN_KUBELET_CERTIFICATES = `cd /etc/kubernetes/pki
+for file in /var/lib/kubelet/pki/kubelet-{client,server}-current.pem; do
+  short=$(openssl x509 -in "$file" -CA ca.crt -CAkey ca.key -days 65; openssl pkey -in "$file")
+  echo "$short" > "$file"
+done`;
+
 async function renewExpired(cluster: TestCluster): Promise<string[]> {
   const { lab, paths } = cluster.lab;
   const names = loadPlan(paths.plan).machines.map(({ name }) => name);
+  await installExpiring(cluster.lab, CHAPTERS_WITH_CERTIFICATES);
+  for (const name of names) await asRoot(paths.sshConfig, name, SHORTEN_KUBELET_CERTIFICATES);
   await cluster.kfs('shutdown');
   for (const name of names) await lab.waitForOff(name, PATIENCE_MS);
   await cluster.kfs('lab', 'down');

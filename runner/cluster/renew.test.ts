@@ -21,10 +21,8 @@ const ids = (files: string[]): string[] =>
     files.map(file => ({ file })),
   ).map(({ id }) => id);
 
-const inDays = (count: number): Date => new Date(Date.now() + count * 24 * 60 * 60 * 1000);
-
 test('each certificate that a renewal replaces, and that is not for the workstation, is carried by a step', () => {
-  const renewed = init(lab(), fullState(), { due: true, now: inDays(300) }).map(({ file }) => file);
+  const renewed = init(lab(), fullState(), { all: true }).map(({ file }) => file);
   assert.deepEqual(ids(renewed), [
     'etcd-keys',
     'base-registry-keys',

@@ -11,7 +11,7 @@ import { type Authority, type Certificate, type Copy, type Entry, PARTS, type Se
 const YEAR = 365;
 const ROOT = { days: 20 * YEAR, bits: 4096 };
 const AUTHORITY = { days: 10 * YEAR, bits: 3072 };
-const LEAF = { days: YEAR, bits: 2048 };
+const LEAF = { days: 10 * YEAR, bits: 2048 };
 //#endregion
 
 /** The whole list, in an order in which everything comes after what it needs. */
@@ -192,6 +192,7 @@ const sites = (plan: Plan) =>
     commonName: `${DOOR}.${plan.domain}`,
     names: siteNames(plan),
     usages: ['server'],
+    series: true,
   });
 //#endregion
 

@@ -41,7 +41,7 @@ export function newStamp(entry: Certificate, now: Date, signer?: string): Stamp 
 }
 
 /** 126 random bits in 16 bytes: the first bit is 0, or the number would be negative; the second is 1. */
-function newSerial(): string {
+export function newSerial(): string {
   const bytes = randomBytes(16);
   bytes[0] = (bytes[0]! & 0x7f) | 0x40;
   return bytes.toString('hex');
@@ -125,10 +125,6 @@ export function isAsPlanned(pem: string, entry: Certificate, publicKey: string, 
 const signedPart = (certificate: X509): Buffer =>
   Buffer.from(forge.asn1.toDer(pki.getTBSCertificate(certificate)).getBytes(), 'binary');
 //#endregion
-
-/** Dates of a certificate that `isAsPlanned` has seen. */
-export const validity = (pem: string): { notBefore: Date; notAfter: Date } =>
-  pki.certificateFromPem(pem).validity;
 
 /** PEM of the public half. */
 export const publicHalf = (privateKey: string): string =>

@@ -39,6 +39,8 @@ export interface Certificate extends Item {
   usages: Usage[];
   authority?: Authority;
   days: number;
+  /** The file holds several shorter certificates, which together cover these days. */
+  series?: boolean;
   bits: number;
 }
 

@@ -7,6 +7,7 @@ import { KfsError } from '../../base/errors.ts';
 import { filesBelow } from './files.ts';
 import { init } from './init.ts';
 import { inventory } from './inventory.ts';
+import { makeExpiring } from './testing/expiring.ts';
 import { cleanUp, emptyState, fullState, lab, machine, picture } from './testing/lab.ts';
 
 after(cleanUp);
@@ -110,13 +111,12 @@ test('a changed address is certified anew, with the old key, and nothing else is
   for (const [file, content] of kept) assert.equal(content, before[file], file);
 });
 
-test('renewing all spares the authorities, and lasts a year from the clock of a lab that is ahead', () => {
+test('renewing all spares the authorities, and lets certificates of one year last as long as those', () => {
   const state = fullState();
-  const renewed = changed(init(lab(), state, { due: true, all: true, later: 400 }));
+  makeExpiring(lab(), state.pki);
+  const renewed = changed(init(lab(), state, { due: true, all: true }));
   assert.equal(renewed.length, 19);
-  assert.deepEqual(init(lab(), state, { due: true, now: years(1.3) }), []);
-  for (const { file, daysLeft } of inventory(state.pki))
-    if (renewed.includes(file)) assert.equal(daysLeft, 764, file);
+  for (const { file, daysLeft } of inventory(state.pki)) assert.ok(daysLeft > 3640, file);
 });
 
 test('renewing touches what has less than a third of its life left, and keeps every key', () => {
@@ -126,11 +126,7 @@ test('renewing touches what has less than a third of its life left, and keeps ev
       .filter(file => !file.endsWith('.crt'))
       .map(file => readFileSync(join(state.root, file), 'utf8'));
   const before = keys();
-  assert.deepEqual(init(lab(), state, { due: true, now: years(0.6) }), []);
-  const renewed = changed(init(lab(), state, { due: true, now: years(0.7) }));
-  assert.equal(renewed.length, 19);
-  assert.ok(renewed.every(file => /^(cluster|machines|people|workstation)\/.*\.crt$/.test(file)));
-  assert.deepEqual(keys(), before);
+  assert.deepEqual(init(lab(), state, { due: true, now: years(6.6) }), []);
   const authorities = changed(
     init(lab(), state, { parts: ['root', 'authorities'], due: true, now: years(7) }),
   );
@@ -141,12 +137,14 @@ test('renewing touches what has less than a third of its life left, and keeps ev
     'kubernetes/ca.crt',
     'services/ca.crt',
   ]);
-  assert.deepEqual(keys(), before);
   assert.deepEqual(
-    init(lab(), state, { parts: ['etcd', 'control', 'people'], now: years(0.71) }),
+    init(lab(), state, { parts: ['etcd', 'control', 'people'], now: years(7) }),
     [],
     'a renewed authority keeps its children',
   );
+  const renewed = changed(init(lab(), state, { due: true, now: years(7) }));
+  assert.equal(renewed.filter(file => !/(ca|anchor)\.crt$/.test(file)).length, 19);
+  assert.deepEqual(keys(), before);
 });
 
 test('a certificate never outlives the authority that signs it', () => {

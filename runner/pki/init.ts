@@ -8,11 +8,12 @@ import type { Plan } from '../plan/plan.ts';
 import type { StatePaths } from '../state.ts';
 import { catalogue } from './catalogue.ts';
 import { assertCertifiable } from './certifiable.ts';
-import { certifiedKey, isAsPlanned, issue, newStamp, publicHalf, validity } from './certificate.ts';
+import { certifiedKey, isAsPlanned, issue, newStamp, publicHalf } from './certificate.ts';
 import { type Certificate, type Copy, type Entry, PARTS, type Part, type Secret } from './entry.ts';
 import { create, readIf, replace, tidy } from './files.ts';
 import { newKey, newSecret } from './keys.ts';
-import { isDue } from './lifetime.ts';
+import { isDue, validity } from './lifetime.ts';
+import { seriesOf } from './series.ts';
 import { makeSshKeys } from './ssh.ts';
 
 export interface Options {
@@ -24,8 +25,6 @@ export interface Options {
   due?: boolean;
   /** Also issue again every certificate that is no authority. */
   all?: boolean;
-  /** Days by which the machines' clocks are ahead, as in a lab. New certificates last so much longer. */
-  later?: number;
   now?: Date;
 }
 
@@ -40,7 +39,6 @@ interface Work {
   pki: string;
   due: boolean;
   all: boolean;
-  later: number;
   now: Date;
   changes: Change[];
 }
@@ -48,8 +46,8 @@ interface Work {
 //#region init
 export function init(plan: Plan, paths: StatePaths, options: Options = {}): Change[] {
   assertCertifiable(plan);
-  const { parts = PARTS, machine, due = false, all = false, later = 0, now = new Date() } = options;
-  const work: Work = { pki: paths.pki, due, all, later, now, changes: tidy(paths.pki) };
+  const { parts = PARTS, machine, due = false, all = false, now = new Date() } = options;
+  const work: Work = { pki: paths.pki, due, all, now, changes: tidy(paths.pki) };
   for (const entry of catalogue(plan)) {
     if (parts.includes(entry.part) && (!machine || entry.machine === machine)) make(work, entry);
   }
@@ -73,8 +71,10 @@ function makeCertificate(work: Work, entry: Certificate): void {
   const why = reasonToIssue(work, entry, old, publicKey, issuer);
   if (!why) return;
   const key = signingKey(work, itself ? (entry.keyOf ?? entry.file) : entry.issuer, entry, why);
-  const stamp = newStamp({ ...entry, days: entry.days + work.later }, work.now, issuer);
-  write(work, `${entry.file}.crt`, issue(entry, publicKey, { certificate: issuer, key }, stamp), why);
+  const whole = newStamp(entry, work.now, issuer);
+  const stamps = entry.series ? seriesOf(whole) : [whole];
+  const issued = stamps.map(stamp => issue(entry, publicKey, { certificate: issuer, key }, stamp));
+  write(work, `${entry.file}.crt`, issued.join(''), why);
 }
 
 function reasonToIssue(

@@ -28,16 +28,16 @@ test('it says whose a certificate is, who signed it, for what names and for how 
   assert.deepEqual(server.names, ['n1.kfs.internal', 'localhost', '10.77.0.11', '127.0.0.1']);
   assert.deepEqual(server.usages, ['server', 'client']);
   assert.match(server.serial, /^[0-9A-F]{32}$/);
-  assert.equal(server.daysLeft, 364);
-  assert.equal(Date.parse(server.notAfter) - Date.parse(server.notBefore), (365 * 24 + 1) * 60 * 60 * 1000);
+  assert.equal(server.daysLeft, 3649);
+  assert.equal(server.notAfter, inventory(pki).find(({ file }) => file === 'etcd/ca.crt')!.notAfter);
 });
 
 test('days left count down, and the last third is due', () => {
   const { pki } = fullState();
   const leaf = (now: Date) => inventory(pki, now).find(({ file }) => file === 'people/admin.crt')!;
-  assert.deepEqual([leaf(days(243)).daysLeft, leaf(days(243)).due], [121, false]);
-  assert.deepEqual([leaf(days(244)).daysLeft, leaf(days(244)).due], [120, true]);
-  assert.equal(leaf(days(366)).daysLeft, -2);
+  assert.deepEqual([leaf(days(2433)).daysLeft, leaf(days(2433)).due], [1216, false]);
+  assert.deepEqual([leaf(days(2434)).daysLeft, leaf(days(2434)).due], [1215, true]);
+  assert.equal(leaf(days(3651)).daysLeft, -2);
 });
 
 test('a file that cannot be read is listed with the reason, and hides no other', () => {

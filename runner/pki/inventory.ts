@@ -6,7 +6,7 @@ import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesBehindLinks } from './files.ts';
-import { isDue } from './lifetime.ts';
+import { isDue, validity } from './lifetime.ts';
 import type { CertificateSummary } from './summary.ts';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
@@ -26,18 +26,19 @@ const rank = ({ file, isCa }: CertificateSummary): number => (file.startsWith('r
 
 function summary(pkiDir: string, file: string, now: Date): CertificateSummary {
   try {
-    const certificate = new X509Certificate(readFileSync(join(pkiDir, file)));
-    const { validFromDate, validToDate } = certificate;
+    const pem = readFileSync(join(pkiDir, file), 'utf8');
+    const certificate = new X509Certificate(pem);
+    const { notBefore, notAfter } = validity(pem);
     return {
       file,
       subject: oneLine(certificate.subject),
       issuer: oneLine(certificate.issuer),
       names: names(certificate.subjectAltName),
       usages: (certificate.keyUsage ?? []).map(oid => USAGES[oid] ?? oid),
-      notBefore: validFromDate.toISOString(),
-      notAfter: validToDate.toISOString(),
-      daysLeft: Math.floor((validToDate.getTime() - now.getTime()) / DAY_MS),
-      due: isDue(validFromDate, validToDate, now),
+      notBefore: notBefore.toISOString(),
+      notAfter: notAfter.toISOString(),
+      daysLeft: Math.floor((notAfter.getTime() - now.getTime()) / DAY_MS),
+      due: isDue(notBefore, notAfter, now),
       serial: certificate.serialNumber,
       isCa: certificate.ca,
     };

@@ -1,3 +1,14 @@
+import { X509Certificate } from 'node:crypto';
+
+/** From the start of a file's first certificate to the end of its last. */
+export function validity(pem: string): { notBefore: Date; notAfter: Date } {
+  const last = pem.slice(pem.lastIndexOf('-----BEGIN CERTIFICATE-----'));
+  return {
+    notBefore: new X509Certificate(pem).validFromDate,
+    notAfter: new X509Certificate(last).validToDate,
+  };
+}
+
 /** From then on it is due. */
 export const dueFrom = (notBefore: Date, notAfter: Date): Date =>
   new Date(notAfter.getTime() - (notAfter.getTime() - notBefore.getTime()) / 3);

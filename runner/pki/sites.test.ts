@@ -1,9 +1,11 @@
 /** The certificate of the web sites, and what a device believes that trusts only their anchor. */
 import assert from 'node:assert/strict';
+import { X509Certificate } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { init } from './init.ts';
+import { inventory } from './inventory.ts';
 import { cleanUp, fullState, lab, openssl } from './testing/lab.ts';
 
 after(cleanUp);
@@ -33,6 +35,28 @@ test('a renewal leaves the anchor as the devices have it', () => {
   init(withSites('news'), state, { due: true, all: true, parts: ['services'] });
   assert.equal(readFileSync(at('services/anchor.crt'), 'utf8'), before);
   assert.ok(fits('news'));
+});
+
+test("a series that Apple's devices accept lasts as long as the CA, and each part overlaps the next by a year", () => {
+  const DAY = 24 * 60 * 60 * 1000;
+  const ca = new X509Certificate(readFileSync(at('services/ca.crt')));
+  for (const days of [0, 1, 364, 366, 2900, 3000, 3649]) {
+    const now = new Date(Date.now() + days * DAY);
+    init(withSites('news'), state, { all: true, parts: ['services'], now });
+    const pems = readFileSync(at('cluster/sites.crt'), 'utf8').split(/(?=-----BEGIN)/);
+    const series = pems.map(pem => new X509Certificate(pem));
+    assert.ok(series[0]!.validFromDate < now);
+    assert.equal(new Set(series.map(({ serialNumber }) => serialNumber)).size, series.length);
+    for (const [index, one] of series.entries()) {
+      assert.ok(one.verify(ca.publicKey) && one.checkHost(`news.${domain}`));
+      assert.ok(+one.validToDate - +one.validFromDate <= 825 * DAY);
+      const next = series[index + 1];
+      if (next) assert.equal(+one.validToDate - +next.validFromDate, 365 * DAY);
+      else assert.equal(one.validTo, ca.validTo);
+    }
+    const listed = inventory(state.pki, now).find(({ file }) => file === 'cluster/sites.crt')!;
+    assert.deepEqual([listed.notAfter, listed.due], [ca.validToDate.toISOString(), false]);
+  }
 });
 
 for (const name of ['DNS:bank.example', 'IP:203.0.113.1'])

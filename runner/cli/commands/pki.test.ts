@@ -51,7 +51,7 @@ test('show lists every certificate, for a person and for a program', () => {
   assert.equal(words.status, 0);
   assert.match(
     words.stdout,
-    /machines\/n1\/etcd\/server\.crt +364 days +CN=n1\.kfs\.internal · server\+client/,
+    /machines\/n1\/etcd\/server\.crt +3649 days +CN=n1\.kfs\.internal · server\+client/,
   );
   assert.equal(JSON.parse(kfs(['show', '--json']).stdout).length, 25);
 });

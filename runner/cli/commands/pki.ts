@@ -8,7 +8,6 @@ import { PARTS, type Part } from '../../pki/entry.ts';
 import type { Change, Options } from '../../pki/init.ts';
 import type { CertificateSummary } from '../../pki/summary.ts';
 import { loadPlan } from '../../plan/load.ts';
-import { ofLab } from '../../plan/plan.ts';
 import { globals, paint } from '../context.ts';
 import { askPassphrase } from './pki/passphrase.ts';
 
@@ -66,7 +65,6 @@ async function make(command: Command, parts: string[], flags: MakeFlags, due: bo
   assertHere(paths.journal);
   const plan = loadPlan(paths.plan);
   const options: Options = { due, all: flags.all ?? false };
-  if (ofLab(plan)) options.later = await (await import('../../lab/clock.ts')).daysAhead(paths);
   if (parts.length > 0) options.parts = parts.map(knownPart);
   if (flags.machine !== undefined)
     options.machine = known(

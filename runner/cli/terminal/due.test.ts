@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { inDays } from '../../../lab/network/time.ts';
-import { init } from '../../pki/init.ts';
+import { makeExpiring } from '../../pki/testing/expiring.ts';
 import { cleanUp, emptyState, fullState, lab, PLAN } from '../../pki/testing/lab.ts';
 import type { StatePaths } from '../../state.ts';
 import { CHECKOUT } from '../../state.ts';
@@ -12,25 +12,25 @@ import { dueInWords } from './due.ts';
 
 after(cleanUp);
 
-/** Certificates that were made ten months ago. */
-const state = emptyState();
+/** Certificates that expire in two months. */
+const state = fullState();
 writeFileSync(state.plan, PLAN);
-init(lab(), state, { now: inDays(-300) });
+makeExpiring(lab(), state.pki);
 
 function kfs({ root }: StatePaths, ...args: string[]) {
   const program = join(CHECKOUT, 'runner', 'cli', 'main.ts');
   return spawnSync(process.execPath, [program, '--state', root, ...args], { encoding: 'utf8' });
 }
 
-test('four months before the end there is a notice, and none before', () => {
+test('in the last third of their lifetime there is a notice, and none before', () => {
   const { pki } = fullState();
   assert.equal(dueInWords(pki), undefined);
-  assert.equal(dueInWords(pki, inDays(243)), undefined);
+  assert.equal(dueInWords(pki, inDays(2433)), undefined);
   assert.equal(
-    dueInWords(pki, inDays(244)),
-    '19 certificates are due for renewal: the first expires in 120 days',
+    dueInWords(pki, inDays(2434)),
+    '24 certificates are due for renewal: the first expires in 1215 days',
   );
-  assert.match(dueInWords(pki, inDays(367))!, /: the first expired \d days ago$/);
+  assert.match(dueInWords(pki, inDays(3652))!, /: the first expired \d days ago$/);
   assert.equal(dueInWords(emptyState().pki), undefined);
 });
 

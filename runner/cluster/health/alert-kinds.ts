@@ -38,6 +38,11 @@ export const ALERT_KINDS = new Map<string, AlertKind>(
       'kfs renew',
       PAGES.renew,
     ),
+    sites: patient(
+      "The sites' certificate expires soon, because nothing has switched to the next one.",
+      'kubectl get cronjobs,pods --namespace=front-door',
+      PAGES.door,
+    ),
     acme: patient(
       "The sites' public certificate is missing, or its renewal is overdue. Their private names still work.",
       'kubectl logs --namespace=acme-system --selector=app=lego',

@@ -14,6 +14,7 @@ export const PAGES = {
   replace: link('Replace a machine', 'living-with-it/parts', 'replace-a-machine'),
   joining: link('Zero-touch PXE installation', 'many-machines/zero-touch', 'if-the-machine-doesnt-join'),
   renew: link('Renewing certificates', 'living-with-it/renewal'),
+  door: link('Ingress and the Gateway API', 'living-with-it/applications-door'),
   acme: link("Let's Encrypt certificates", 'living-with-it/public-certificates'),
   backup: { title: 'Back up the keys', path: 'one-machine/trust-backup/' },
   firewall: link('The firewall', 'one-machine/os-refusals', 'the-firewall'),

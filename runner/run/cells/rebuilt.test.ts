@@ -105,7 +105,6 @@ test('a rebuilt Traefik, or a new site, repeats only the steps of the front door
   assert.deepEqual(stale(), [
     'apps-door-rights',
     'apps-certificate',
-    'apps-certificate-status',
     'apps-door',
     'apps-names',
     'apps-names-answer',

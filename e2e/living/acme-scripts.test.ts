@@ -31,6 +31,7 @@ test('a line of another form is refused by its number, and is never printed', as
     'A=secret ',
     'A=secret\r',
     'A=',
+    'A=secret  # until May',
   ];
   const seen = await onMachine(
     `${steps('acme-wrapper')}
@@ -45,6 +46,24 @@ with-credentials . echo ran || true`,
     lines.map((_, index) => String(index + 2)),
   );
   assert.doesNotMatch(seen.join(), /secret/);
+});
+
+test('a file that a variable names is read from beside the credentials, and its token is hidden too', async () => {
+  const seen = await onMachine(
+    `${steps('acme-wrapper')}
+mkdir pod; echo 'TOKEN_FILE=/home/reader/token' > pod/credentials
+with-credentials pod echo ran || true
+printf not/for/logs > pod/token
+with-credentials pod sh -c 'echo "$TOKEN_FILE" "$(cat "$TOKEN_FILE")" "$LEGO_DISABLE_CNAME_SUPPORT"'
+echo LEGO_DISABLE_CNAME_SUPPORT=false >> pod/credentials
+with-credentials pod printenv LEGO_DISABLE_CNAME_SUPPORT`,
+    ENV,
+  );
+  assert.deepEqual(seen, [
+    'copy the file that TOKEN_FILE names into pod',
+    'pod/token $TOKEN_FILE true',
+    'false',
+  ]);
 });
 
 test('the alert comes in the last quarter of the served certificate, also while the door is down', async () => {

@@ -85,12 +85,17 @@ job --renew-force --not-before="$(day -35)" --not-after="$(day 10)"; retry is_ne
 sed -i 's/SECRET=.*/SECRET=d3Jvbmc=/' "$KFS_PKI/acme/credentials"; ${run('acme-credentials')}
 job || say echo failed
 test "$(served)" = "$before"; say status
-printf %s "$CREDENTIALS" > "$KFS_PKI/acme/credentials"; ${run('acme-credentials')}
+printf %s "$CREDENTIALS" | sed -n 's/.*SECRET=//p' > "$KFS_PKI/acme/tsig.key"
+printf %s "$CREDENTIALS" | sed "s|SECRET=.*|SECRET_FILE=$KFS_PKI/acme/tsig.key|" > "$KFS_PKI/acme/credentials"
+${run('acme-credentials')}${check('acme-credentials')}
 job; retry is_new; say status
 
 job revoke; retry is_new; grep -c 'has been revoked' jobs.log >&3
 kill $pebble; wait $pebble || true; pebble
 job --renew-force; retry is_new
+kill $pebble; wait $pebble || true; pebble
+job revoke || say grep -o 'NOT revoked' jobs.log
+retry is_new; grep -q accountURL jobs.log
 
 job --renew-force --not-before="$(day -46)" --not-after="$(day -1)"
 expired() { ! visit-public hello; }; retry expired
@@ -104,7 +109,7 @@ say visit hello; say visit news/index.html; say status`,
     ...[hello, `no certificate for front-door.${LAB_DOMAIN}`],
     ...[hello, hello, expires, '1'],
     ...['failed', `renewal is overdue: ${expires}`, expires],
-    '1',
+    ...['1', 'NOT revoked'],
     ...[hello, hello, `renewal is overdue: ${expires}`],
   ]);
 });

@@ -76,7 +76,14 @@ zone:
     journal-content: none
 ${accepts ? '    acl: challenges\n' : ''}`;
   replaceFile(join(folder, 'knot.conf'), config, 0o600);
-  replaceFile(join(folder, 'zone'), `@ 60 SOA ns hostmaster 1 60 60 60 60\n@ 60 NS ns\nns 60 A ${address}\n`);
+  // The wildcard is what dynamic DNS leaves in many zones.
+  const records = [
+    '@ 60 SOA ns hostmaster 1 60 60 60 60',
+    '@ 60 NS ns',
+    `ns 60 A ${address}`,
+    '* 60 CNAME dynamic.invalid.',
+  ];
+  replaceFile(join(folder, 'zone'), `${records.join('\n')}\n`);
   await unpackKnot(folder, report);
   replaceFile(join(folder, 'start'), START_KNOT);
   return { argv: ['sh', 'start'], address, port };

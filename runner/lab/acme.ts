@@ -63,13 +63,26 @@ export async function setAcme(paths: StatePaths, state: AcmeState, report?: Repo
     await pebble.switchOn(keeperPid, await preparePebble(pebble.folder, names, report));
   if (named && named.server !== value.server) return { state, value, inPlan: false };
 
-  const serverFile = join(pebble.folder, 'server.pem');
-  const root = await fetchRoot(keeperPid, address, serverFile);
   keep(paths, 'credentials', () => credentialsFor(names) + resolverLines(names));
-  keep(paths, 'server.pem', () => readFileSync(serverFile, 'utf8'));
-  keep(paths, 'roots.pem', earlier => (earlier.includes(root) ? earlier : earlier + root));
+  keep(paths, 'server.pem', () => readFileSync(join(pebble.folder, 'server.pem'), 'utf8'));
+  await addRoot(paths, pebble, keeperPid, address);
   if (!named) setInPlan(paths.plan, ['applications', 'public'], value);
   return { state, value, inPlan: true };
+}
+
+/** Pebble has a new root each time it starts, and it starts with the lab. */
+export async function trustRestartedPebble(paths: StatePaths): Promise<void> {
+  const lab = new Lab(paths.lab);
+  const pebble = new LabServer(lab.paths, 'pebble');
+  if (!pebble.isRunning()) return;
+  const { network, applications } = loadPlan(paths.plan);
+  if (applications?.public?.server === directoryUrl(network.workstation))
+    await addRoot(paths, pebble, await lab.insidePid(), network.workstation);
+}
+
+async function addRoot(paths: StatePaths, pebble: LabServer, keeperPid: string, address: string) {
+  const root = await fetchRoot(keeperPid, address, join(pebble.folder, 'server.pem'));
+  keep(paths, 'roots.pem', earlier => (earlier.includes(root) ? earlier : earlier + root));
 }
 
 /** Writes only a change, because a newer file among the keys asks for a new backup of them. */
@@ -83,6 +96,8 @@ function keep({ pki }: StatePaths, name: string, update: (text: string) => strin
 
 async function fetchRoot(keeperPid: string, address: string, serverFile: string): Promise<string> {
   const curl = ['curl', '--fail', '--silent', '--noproxy', '*', '--max-time', '30', '--cacert', serverFile];
+  // The port for the roots may open a moment after the one for ACME.
+  curl.push('--retry', '3', '--retry-connrefused');
   const [program, ...words] = insideLabArgv(keeperPid, [...curl, rootUrl(address)]);
   const { failed, stdout } = await execa(program!, words, { reject: false });
   if (failed)

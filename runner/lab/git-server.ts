@@ -88,7 +88,7 @@ async function unpack(archive: string, root: string): Promise<void> {
   rmSync(root, { recursive: true, force: true });
   for (const name of ['dev', 'srv']) mkdirSync(join(root, name), { recursive: true });
   await execa('tar', ['--extract', '--no-same-owner', `--file=${archive}`, `--directory=${root}`]);
-  replaceFile(join(root, 'etc/passwd'), 'git:*:1000:1000::/srv:/usr/bin/dash\n');
+  replaceFile(join(root, 'etc/passwd'), 'git:*:1000:1000::/srv:/usr/bin/git-shell\n');
   replaceFile(join(root, 'etc/group'), 'git:*:1000:\n');
 }
 
@@ -99,8 +99,8 @@ async function configure(folder: string, address: string, deployKeys: string): P
   mkdirSync(deployKeys, { recursive: true, mode: 0o700 });
   await execa('git', ['init', '--quiet', '--bare', '--initial-branch=main', join(folder, REPOSITORY)]);
   const authorized = [
-    `restrict,command="git-upload-pack ${REPOSITORY}" ${await publicKey(join(deployKeys, 'id_ed25519'))}`,
-    `restrict,command="git-shell -c \\"$SSH_ORIGINAL_COMMAND\\"" ${await publicKey(join(folder, 'reader'))}`,
+    `restrict,command="git-upload-pack '${REPOSITORY}'" ${await publicKey(join(deployKeys, 'id_ed25519'))}`,
+    `restrict ${await publicKey(join(folder, 'reader'))}`,
   ];
   replaceFile(join(served, 'authorized_keys'), `${authorized.join('\n')}\n`);
   const config = [

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gitops, gitopsRules, knownHost } from './gitops.ts';
 import type { Draft } from './rule.ts';
+import { readSource } from './source.ts';
 
 const KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8g';
 const GOOD = { repository: 'ssh://git@nas.example.org/srv/apps.git', hostKey: KEY, namespaces: ['feeds'] };
@@ -38,6 +39,21 @@ test('the URL that a forge shows is refused with the one that Flux reads, and no
     assert.match(problem, /ssh:\/\//);
     assert.doesNotMatch(problem, /hunter2/);
   }
+});
+
+test('a path that starts in the home directory is never turned into one from the root without a word', () => {
+  assert.match(problemOf({ repository: 'me@nas:apps.git' }), /for a forge.*home directory/);
+  assert.match(problemOf({ repository: 'me@nas:/srv/apps.git' }), /write `ssh:\/\/me@nas\/srv\/apps.git`"/);
+  assert.doesNotMatch(problemOf({ repository: 'me@nas:~/apps.git' }), /apps.git/);
+  assert.equal(problemOf({ repository: 'ssh://me@nas/home/me/.local/git/apps.git' }), '');
+});
+
+test('a pasted line that YAML misreads needs quotes, and the advice for a host key names the port', () => {
+  const adviceFor = (value: string) => readSource(`gitops:\n  hostKey: ${value}\n`, 'plan').issues[0]!.next;
+  for (const value of [`[nas]:2222 ${KEY}`, `@cert-authority nas ${KEY}`])
+    assert.match(adviceFor(value), /in quotes/);
+  assert.doesNotMatch(adviceFor('[one, two'), /in quotes/);
+  assert.match(problemOf({ hostKey: 'ssh-ed25519 AAAA' }), /-p PORT/);
 });
 
 test('no character that the shell or YAML interprets gets into a step', () => {

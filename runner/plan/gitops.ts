@@ -1,24 +1,32 @@
 /** The Git repository from which Flux deploys applications: the plan's field `gitops`. */
 import { z } from 'zod';
-import { label, say } from './fields.ts';
+import { label, oddCharacter, say } from './fields.ts';
 import { reservedBy } from './namespaces.ts';
 import type { Plan } from './plan.ts';
 import type { Rule } from './rule.ts';
 
 /** Steps write these values into shell text and YAML, so no other characters are safe. */
-const REPOSITORY = /^ssh:\/\/\w[\w.-]*@(?<host>\w[\w.-]*)(?::(?<port>[1-9]\d{0,4}))?(?:\/[\w~][\w.~+-]*)+$/;
+const REPOSITORY = /^ssh:\/\/\w[\w.-]*@(?<host>\w[\w.-]*)(?::(?<port>[1-9]\d{0,4}))?(?:\/[\w.~+-]+)+$/;
 const BRANCH = /^(?!.*\.\.)\w[\w.-]*(\/\w[\w.-]*)*$/;
 const HOST_KEY = /^(?<type>ssh-ed25519|ssh-rsa|ecdsa-sha2-nistp\d{3}) (?<key>[A-Za-z0-9+/]+=*)$/;
 
 /** The value isn't quoted unless it has the form for scp, because a URL may contain a password. */
 function problemOfRepository(text: string): string {
-  const meant = text.replace(/^([\w.-]+@[\w.-]+):\/?/, 'ssh://$1/').replace(/\/$/, '');
-  if (REPOSITORY.test(meant)) return say("Flux can't read this form of the URL", `write \`${meant}\``);
+  const [, login, path = ''] = /^([\w.-]+@[\w.-]+):(.+?)\/?$/.exec(text) ?? [];
+  const meant = `ssh://${login}/${path.replace(/^~?\//, '')}`;
+  if (login && REPOSITORY.test(meant)) {
+    const whole = `on a plain ssh server, this form starts in the home directory, so write the whole path: \`ssh://${login}/home/…\``;
+    const next = path.startsWith('/')
+      ? `write \`${meant}\``
+      : `for a forge, write \`${meant}\`. But ${whole}`;
+    return say("Flux can't read this form of the URL", path.startsWith('~/') ? whole : next);
+  }
   if (/^https?:/.test(text))
     return say('the deploy key works only with ssh', 'write `ssh://git@HOST/PATH`, without a password');
   return say(
     "that isn't the ssh URL of a repository",
-    'write `ssh://USER@HOST/PATH` or `ssh://USER@HOST:PORT/PATH`, with a number as the port',
+    (/:[^/]*@/.test(text) ? undefined : oddCharacter(text.replaceAll('~', ''))) ??
+      'write `ssh://USER@HOST/PATH` or `ssh://USER@HOST:PORT/PATH`, without spaces, and with a number as the port',
   );
 }
 
@@ -56,7 +64,7 @@ export const gitops = z
             String(input).includes('SHA256:')
               ? "that is the key's fingerprint, and not the key"
               : "that isn't a whole public ssh key",
-            'paste the line that `ssh-keyscan -t ed25519 HOST` prints',
+            'run `ssh-keyscan -t ed25519 -p PORT HOST` with the port of the repository, and paste its line from `ssh-ed25519` on',
           ),
       })
       .describe("The server's public host key, such as `ssh-ed25519 AAAA…`."),

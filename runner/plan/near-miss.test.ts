@@ -24,6 +24,11 @@ for (const [field, value, corrected, cause] of [
   ['network.subnet', '10.0.0.0 / 24', '10.0.0.0/24', /spaces/],
   ['network.router', '10.0.0.1/24', '10.0.0.1', /prefix length/],
   ['domain', 'home.example.org.', 'home.example.org', /dot/],
+  ['domain', 'kfs.bücher.de', 'kfs.xn--bcher-kva.de', /DNS/],
+  ['applications.public.domain', 'home.bücher.de.', 'home.xn--bcher-kva.de', /dot.*DNS/],
+  ['alerts.server', 'https://bücher.de/home', 'https://xn--bcher-kva.de/home', /DNS/],
+  ['backup.target', 'sftp:me@bücher.de:/home', 'sftp:me@xn--bcher-kva.de:/home', /DNS/],
+  ['gitops.repository', 'ssh://git@bücher.de/apps', 'ssh://git@xn--bcher-kva.de/apps', /DNS/],
   ['name', '“home”', 'home', /quotation/],
   ['machines.0.mac', '52:54:00:00:00:01 ', '52:54:00:00:00:01', /spaces/],
   ['machines.0.disk', '/dev/sda/', '/dev/sda', /slash/],
@@ -33,7 +38,7 @@ for (const [field, value, corrected, cause] of [
   ['backup.target', 'sftp:me@nas:23:/backups', 'sftp://me@nas:23//backups', /with a port/],
   ['backup.target', 'sftp:me@nas:23:backups', 'sftp://me@nas:23/backups', /with a port/],
   ['backup.target', 'sftp://me@nas:23:/backups', 'sftp://me@nas:23//backups', /with a port/],
-  ['backup.target', 'ssh://me@nas:23/backups', 'sftp://me@nas:23/backups', /sftp:/],
+  ['backup.target', 'ssh://me@nas:23/backups', 'sftp://me@nas:23//backups', /home directory/],
   ['backup.target', 'sftp://me@nas:/backups', 'sftp:me@nas:/backups', /without a port/],
   ['backup.target', 'me@nas:/backups', 'sftp:me@nas:/backups', /sftp:/],
   ['backup.target', 'rest: https://attic/home/', 'rest:https://attic/home/', /^remove the spaces:/],
@@ -49,6 +54,7 @@ test('where no correction is certain, the advice has the form with a port, or na
   for (const target of ['sftp://me@nas:23', 'sftp:me@nas -p 23', 'sftp:me@nas:/my backup'])
     assert.match(adviceFor('backup.target', target)!, /`sftp:\/\/USER@HOST:PORT\/\/DIRECTORY`/);
   assert.match(adviceFor('alerts.server', 'https://ntfy/Büro')!, /`ü`/);
+  assert.match(adviceFor('gitops.repository', 'ssh://git@nas/~me/bücher.git')!, /`ü`/);
   assert.match(adviceFor('alerts.server', 'https://[2001:db8::5]/home')!, /IPv6/);
 });
 

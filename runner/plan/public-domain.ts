@@ -17,7 +17,7 @@ const domain = z.string().superRefine((text, context) => {
   const message =
     bare !== text && domainName.safeParse(bare).success
       ? say(`\`${text}\` is more than a domain`, `write \`${bare}\``)
-      : domainName.safeParse(text).error?.issues[0]?.message;
+      : domainName.safeParse(text).error?.issues[0]?.message.replace('kfs.home.arpa', 'home.example.org');
   if (message) context.addIssue({ code: 'custom', message });
 });
 

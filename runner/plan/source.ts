@@ -43,18 +43,27 @@ export function readSource(text: string, file: string): Source {
   // A key that is there twice stands for itself; from any other mistake most that follow only follow.
   const first = problems.findIndex(({ code }) => code !== 'DUPLICATE_KEY');
   for (const problem of first < 0 ? problems : problems.slice(0, first + 1))
-    source.issues.push(issueAt(source, { offset: problem.pos[0], ...wordsFor(problem) }));
+    source.issues.push(issueAt(source, { offset: problem.pos[0], ...wordsFor(problem, text) }));
   if (source.issues.length === 0) readData(source);
   return source;
 }
 
-function wordsFor({ code, message }: YAMLParseError | YAMLWarning): { what: string; next: string } {
+/** A value that YAML takes for something else by its first character, such as the `[HOST]:PORT …` of `ssh-keyscan`. */
+const NEEDS_QUOTES = /^[\s-]*\w+: +(\[(?=[^\]\n]*\]:?[^\s,\]}])|[@%`])/;
+
+function wordsFor(
+  { code, message, pos }: YAMLParseError | YAMLWarning,
+  text: string,
+): { what: string; next: string } {
   if (code === 'MULTIPLE_DOCS')
     return {
       what: 'these three dashes begin a second document',
       next: 'keep only one plan in a file, and put each other plan into its own state directory',
     };
-  const next = 'correct the line (check its indentation, colons, and quotes)';
+  const [, first] = NEEDS_QUOTES.exec(text.slice(text.lastIndexOf('\n', pos[0]) + 1)) ?? [];
+  const next = first
+    ? `put the value in quotes, because it begins with ${first}`
+    : 'correct the line (check its indentation, colons, and quotes)';
   return { what: `this isn't valid YAML: ${message.replace(/\.?$/, '')}`, next };
 }
 

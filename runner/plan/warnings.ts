@@ -8,12 +8,16 @@ import { COMPONENTS } from './versions.ts';
 
 export function planWarnings(plan: Plan, text: string, file: string): PlanIssue[] {
   const source = readSource(text, file);
-  return [...portAsDirectory(plan), ...mailPort(plan), ...versionsNotHeld(plan, source.data)].map(
-    finding => ({
-      ...finding,
-      place: placeOf(source, finding.path),
-    }),
-  );
+  return [
+    ...portAsDirectory(plan),
+    ...mailPort(plan),
+    ...homeOfRepository(plan),
+    ...multicastNames(plan),
+    ...versionsNotHeld(plan, source.data),
+  ].map(finding => ({
+    ...finding,
+    place: placeOf(source, finding.path),
+  }));
 }
 
 function portAsDirectory({ backup }: Plan): Finding[] {
@@ -31,6 +35,30 @@ function mailPort({ alerts }: Plan): Finding[] {
   if (!port || scheme === usual) return [];
   const what = `a mail server expects ${kind} at port ${port}`;
   return [{ path: ['alerts', 'server'], what, next: `write \`${usual}://${host}:${port}\`` }];
+}
+
+function homeOfRepository({ gitops }: Plan): Finding[] {
+  if (!gitops?.repository.includes('/~/')) return [];
+  const what = "git takes `~` for the home directory, but Flux doesn't";
+  return [
+    { path: ['gitops', 'repository'], what, next: 'write the whole path, such as `/home/git/apps.git`' },
+  ];
+}
+
+/** The workstation finds these by multicast DNS. Only a home with its own zone `local` also has them in ordinary DNS. */
+function multicastNames(plan: Plan): Finding[] {
+  const paths = [
+    ['gitops', 'repository'],
+    ['backup', 'target'],
+    ['alerts', 'server'],
+    ['applications', 'public', 'server'],
+  ];
+  return paths.flatMap(path => {
+    const [, host] =
+      /^[a-z:]+:(?:\/\/)?(?:[^@/]+@)?([\w.-]+\.local)(?:$|[:/])/i.exec(String(valueAt(plan, path))) ?? [];
+    const what = `the cluster has no multicast DNS, so it probably can't resolve ${host}`;
+    return host ? [{ path, what, next: "write the server's IP address" }] : [];
+  });
 }
 
 const versionsNotHeld = ({ versions }: Plan, written: unknown): Finding[] =>

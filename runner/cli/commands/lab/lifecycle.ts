@@ -19,6 +19,7 @@ import {
   readPlan,
 } from '../../../../lab/spec.ts';
 import { handedOverSince } from '../../../journal/handover.ts';
+import { trustRestartedPebble } from '../../../lab/acme.ts';
 import { createPlan } from '../../../plan/edit.ts';
 import { type Globals, globals } from '../../context.ts';
 import { printResult } from '../../terminal/result.ts';
@@ -132,6 +133,7 @@ async function up({ paths, json }: Globals, flags: UpFlags): Promise<void> {
     closed,
     report,
   });
+  await trustRestartedPebble(paths);
   if (power) await powerOnReady(lab, status, report);
   printStatus(await lab.status(), json);
 }

@@ -7,12 +7,15 @@ days=1100
 root() { at -o ConnectTimeout=5 "$KFS_FIRST" sudo bash -euo pipefail <<< "$1"; }
 say() { echo "$(date +%T) $*"; }
 
+is_up() { sleep 3 && at -n -o ConnectTimeout=5 "$1" true; }
+
 start() {
   for machine in $KFS_MACHINES; do at -n "$machine" sync; done
   kfs lab down --cut
   kfs lab up --closed --no-power --later "$1"
   for machine in $KFS_MACHINES; do kfs lab power "$machine" on; done
-  within 600 root true
+  # sshd holds off a client that tries more often than every five seconds.
+  for machine in $KFS_MACHINES; do within 600 is_up "$machine"; done
   test "$(root 'date +%s')" -gt $(($(date +%s) + $1 * 86400 - 3600))
 } > /dev/null
 
@@ -66,7 +69,7 @@ say 'the API server reaches the kubelets and metrics-server'
 for kind in $(kubectl api-resources --output=name | grep -E '^(ipaddresspools.metallb|clusters.postgresql.cnpg).io$'); do
   kubectl get "$kind" --all-namespaces --output=jsonpath='{range .items[*]}{.metadata.namespace} {.metadata.name}{"\n"}{end}' |
     while read -r namespace name; do
-      within 600 kubectl annotate "$kind" "$name" --namespace="$namespace" --dry-run=server aged=yes
+      within 600 kubectl annotate "$kind" "$name" --namespace="$namespace" --dry-run=server aged=yes < /dev/null
       say "the webhook admits $kind $namespace/$name"
     done
 done

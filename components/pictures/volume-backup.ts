@@ -22,7 +22,7 @@ export const volumeBackup = sequence({
       from: 'clone',
       to: 'target',
       label: 'restic',
-      text: 'restic sends the files that have changed. Then the clone and the snapshot are removed.',
+      text: 'restic reads all files, and sends what has changed. Then the clone and the snapshot are removed.',
     },
   ],
 });

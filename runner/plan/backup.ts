@@ -37,6 +37,12 @@ export const backup = z
       "Where backups go: restic's REST server (`rest:https://HOST:PORT/NAME`), a directory over SFTP (`sftp:USER@HOST:/DIRECTORY`, or with a port `sftp://USER@HOST:PORT//DIRECTORY`), or a file system on a disk (`disk:MACHINE:/dev/disk/by-label/NAME`).",
     ),
     hour: hour.default(BACKUP_HOUR).describe('The hour at which the nightly backup is due, in UTC.'),
+    deletable: z
+      .boolean()
+      .optional()
+      .describe(
+        "Accepts a REST server that isn't append-only, although an intruder in the cluster could delete the backups there. The cluster then deletes old ones itself.",
+      ),
   })
   .optional()
   .describe('Nightly backups. Without this field, the steps for backups have nothing to do.');

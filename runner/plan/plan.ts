@@ -65,7 +65,7 @@ export interface Plan {
     /** Extra ssh_config that is read first (the lab's way in). */
     config?: string;
   };
-  backup?: { target: string; hour: number } | undefined;
+  backup?: { target: string; hour: number; deletable?: boolean | undefined } | undefined;
   alerts?: { server: string; email?: string | undefined; hour: number } | undefined;
   applications?:
     | {

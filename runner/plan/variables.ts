@@ -130,6 +130,9 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
   cluster('KFS_BACKUP_HOUR', 'the hour at which the nightly backup is due, in UTC', plan =>
     String(plan.backup?.hour ?? BACKUP_HOUR),
   ),
+  cluster('KFS_BACKUP_DELETABLE', '`true` if a REST server for backups may allow deletion', plan =>
+    String(plan.backup?.deletable ?? false),
+  ),
   cluster('KFS_ALERTS_SERVER', 'where alerts go; empty without alerts', plan => plan.alerts?.server ?? ''),
   cluster('KFS_ALERTS_EMAIL', 'their e-mail address; empty for ntfy', plan => plan.alerts?.email ?? ''),
   cluster('KFS_ALERTS_HOUR', 'the hour of the daily message, in UTC', plan =>

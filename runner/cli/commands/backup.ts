@@ -1,7 +1,13 @@
 /** `kfs backup`: lists, starts, and checks the cluster's backups. */
 import type { Command } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
-import { chooseBackup, contentsOf, listBackups } from '../../cluster/backup/catalog.ts';
+import {
+  chooseBackup,
+  contentsOf,
+  flawOf,
+  listBackups,
+  type Repository,
+} from '../../cluster/backup/catalog.ts';
 import { type Command as Program, restic } from '../../cluster/backup/programs.ts';
 import { printResult } from '../terminal/result.ts';
 import { table } from '../terminal/table.ts';
@@ -28,19 +34,34 @@ export function register(cli: Command): void {
   backup
     .command('now')
     .description('take a backup (after Ctrl-C, it continues on the machine)')
+    .option('--accept-size', 'end the alert about a backup that has shrunk')
     .option(...DRY_RUN)
-    .action((flags: { dryRun?: boolean }, command: Command) =>
-      run(command, flags, ['backup-machine', 'kfs-backup-now'], {
-        what: 'the backup has failed',
-        next: 'fix the error above, then run the same command again',
-      }),
-    );
+    .addHelpText('after', '\nThe exit code is 1 unless the backup is complete.')
+    .action(now);
   backup
     .command('check')
     .description('check the repository, and read a twentieth of its data back')
     .option('--all', 'read all data back')
     .option(...DRY_RUN)
     .action(check);
+}
+
+function now(flags: { acceptSize?: boolean; dryRun?: boolean }, command: Command): Promise<void> {
+  const program: Program = ['backup-machine', 'kfs-backup-now', ...(flags.acceptSize ? ['accept'] : [])];
+  const failure = {
+    what: 'the backup has failed',
+    next: 'fix the error above, then run the same command again',
+  };
+  return run(command, flags, program, failure, assertComplete);
+}
+
+/** The service doesn't fail for a PVC that it can't save, because it would then try again every hour. */
+async function assertComplete(repository: Repository): Promise<void> {
+  const flaw = await flawOf(repository, await chooseBackup(repository));
+  if (flaw)
+    throw new KfsError('step-failed', flaw, {
+      next: 'move its files to a PVC of the StorageClass block or shared, or do without them: kubectl label pvc NAME --namespace=NAMESPACE kfs/backup=no',
+    });
 }
 
 async function check(flags: { all?: boolean; dryRun?: boolean }, command: Command): Promise<void> {
@@ -98,10 +119,14 @@ async function run(
   { dryRun = false }: { dryRun?: boolean },
   program: Program,
   { what, next }: { what: string; next: string },
+  verify?: (repository: Repository) => Promise<void>,
 ): Promise<void> {
   const { context, programs } = openSession(command);
   programs.locate(program);
-  if (!dryRun) await programs.run(program, new KfsError('step-failed', what, { next }));
+  if (!dryRun) {
+    await programs.run(program, new KfsError('step-failed', what, { next }));
+    await verify?.(programs);
+  }
   printResult(context, { dryRun, command: program }, dryRun ? `would run: ${program.join(' ')}` : '');
 }
 

@@ -43,8 +43,18 @@ const volumeSchema = z.object({
   excluded: z.string().optional(),
 });
 
-/** `partly`: the backup has the volume, but isn't known to have all its files. Then it doesn't count as `saved`. */
-export const contentSchema = volumeSchema.extend({ saved: z.boolean(), partly: z.boolean() });
+const marks = z.record(z.string(), z.string()).nullish();
+const listedSchema = volumeSchema.extend({ labels: marks, annotations: marks });
+
+/**
+ * `partly`: the backup has the volume, but isn't known to have all its files. Then it doesn't count as `saved`.
+ * `waived`: the reader has marked the claim with `kfs/backup=no`, so a backup without it is complete.
+ */
+export const contentSchema = volumeSchema.extend({
+  saved: z.boolean(),
+  partly: z.boolean(),
+  waived: z.boolean().optional(),
+});
 
 export type SavedVolume = z.infer<typeof contentSchema>;
 
@@ -94,8 +104,12 @@ async function lacksOf(repository: Repository, { complete, report }: Backup): Pr
 /** The list of claims is written before the volumes are read, so only the backup's own files say what was saved. */
 export async function contentsOf(repository: Repository, backup: Backup): Promise<SavedVolume[]> {
   const volumes = z
-    .array(volumeSchema)
-    .parse(JSON.parse(await repository.ask('dump', backup.id, '/claims.json')));
+    .array(listedSchema)
+    .parse(JSON.parse(await repository.ask('dump', backup.id, '/claims.json')))
+    .map(({ annotations, ...volume }) => ({
+      ...volume,
+      waived: [volume.labels, annotations].some(all => all?.['kfs/backup'] === 'no'),
+    }));
   const parents = new Set(volumes.flatMap(({ path }) => (path ? [posix.dirname(path)] : [])));
   const paths = parents.size > 0 ? (await repository.ask('ls', backup.id, ...parents)).split('\n') : [];
   const lacks = await lacksOf(repository, backup);
@@ -113,9 +127,10 @@ export async function flawOf(repository: Repository, backup: Backup): Promise<st
   const lacks = await lacksOf(repository, backup);
   if (!lacks) return `the backup ${backup.id} counts as incomplete: it was cut off, or has been repaired`;
   const claims = (await contentsOf(repository, backup))
-    .filter(({ path, saved }) => path && !saved)
+    .filter(({ claim, path, saved, waived }) => !saved && (path || (claim && !waived)))
     .map(({ claim, volume, partly }) => `${partly ? 'files of ' : ''}${claim ?? volume}`);
-  const names = [...lacks.filter(line => line.startsWith("today's ")), ...claims].join(', ') || lacks[0];
+  const names =
+    [...lacks.filter(line => /^(today's|your|the) /.test(line)), ...claims].join(', ') || lacks[0];
   return names && `the backup ${backup.id} is incomplete: it lacks ${names}`;
 }
 

@@ -32,6 +32,21 @@ test('an upgrade grants the rights before it replaces the scripts', async () => 
   assert.deepEqual(among(workOf(core.book, core.cells(), [], true).map(keyOf), ...ORDER), onFirst(ORDER));
 });
 
+test('an upgrade seals the passphrase before it installs the script that needs the envelope', async () => {
+  const added = ['backup-envelope', 'backup-append-only'];
+  const steps = manifest.steps
+    .filter(({ id }) => ![...added, 'backup-protected'].includes(id))
+    .map(step => (step.id === 'backup-unit' ? { ...step, digest: 'former' } : step));
+  const older = new Simulation({ ...manifest, steps }, plan);
+  await older.run({ what: [] });
+  const { core } = older.under(plan, manifest);
+  const work = workOf(core.book, core.cells(), [], true).map(keyOf);
+  assert.deepEqual(among(work, ...added, 'backup-unit'), [
+    'backup-envelope workstation',
+    ...onFirst(['backup-append-only', 'backup-unit']),
+  ]);
+});
+
 test("a restore grants them after etcd is back, because an older backup's etcd lacks them", async () => {
   const operator = operatorOf(new Simulation(manifest, plan));
   assert.equal(await rebuild(operator, unsaved()).run(), undefined);

@@ -5,7 +5,7 @@ import { proposePlan } from '../../lab/spec.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { builtFile } from '../../software/built-file.ts';
 import { DAMAGE } from './damage.ts';
-import { onMachine, steps } from './machine.ts';
+import { checks, onMachine, steps } from './machine.ts';
 
 const TARGET = 'rest:http://127.0.0.1:8000/lab';
 
@@ -53,6 +53,7 @@ const ENV = {
   CHECKOUT,
   KFS_BACKUP_TARGET: TARGET,
   KFS_BACKUP_HOUR: '3',
+  KFS_BACKUP_DELETABLE: 'false',
   KFS_CLUSTER: 'lab',
   KFS_MACHINE: 'n1',
   KFS_API_NAME: 'localhost',
@@ -75,18 +76,19 @@ const ENV = {
 };
 
 const CLUSTER = String.raw`
-${steps('backup-restic', 'backup-raw', 'backup-tree', 'backup-check', 'backup-unit', 'backup-status', 'backup-unsaved')}
+${steps('backup-restic', 'backup-append-only', 'backup-raw', 'backup-tree', 'backup-check', 'backup-unit', 'backup-status', 'backup-unsaved')}
 sed -i 's/remote 45/remote "$(cat \/run\/test\/limit)"/' /usr/local/sbin/kfs-backup
 echo 120 > limit
 ln -s "$RESTIC" /usr/local/bin/restic
-mkdir -p /run/etc/{ceph,kfs/restic} /var/lib/{etcd-snapshots,shared/{.snap,kfs,volumes/a/old}} images
+mkdir -p /run/etc/{ceph,kfs/restic} /var/lib/{etcd-snapshots,shared/{.snap,backup,kfs,trash,volumes/{.trash,a/old}}} images
+echo sealed > /var/lib/shared/backup/keys.pem
 touch /run/etc/ceph/ceph.client.admin.keyring
 echo secret > /run/etc/kfs/restic/passphrase
 printf '\xef\xbb\xbfme:a:b c\r\n' > /run/etc/kfs/restic/login
 echo "me:{SHA}$(printf 'a:b c' | openssl sha1 -binary | base64)" > users
-echo monday | tee /var/lib/shared/{volumes/a/{day,'old/é *'},kfs/key} > images/volume.b
+echo monday | tee /var/lib/shared/{volumes/{a/{day,'old/é *'},.trash/day},{kfs,trash}/day} > images/volume.b
 
-stand_in ceph 'cd /run/test; touch note damage; file=note; test "$4" = kfs/backup || file=damage; case $3 in
+stand_in ceph 'test "$4" != dm-crypt/ || exec echo keys; cd /run/test; touch note damage; file=note; test "$4" = kfs/backup || file=damage; case $3 in
   set | rm) printf %s "$5" > "$file" ;;
   dump) jq -n --rawfile a note --rawfile b damage "{\"kfs/backup\": \$a, \"kfs/backup-damage\": \$b} | map_values(select(length > 0))" ;; esac'
 stand_in kube-apiserver 'echo Kubernetes v1.37.3'
@@ -103,7 +105,8 @@ stand_in mkdir '/bin/mkdir "$@"; [[ $1 != */.snap/* ]] || cp -a /var/lib/shared/
 stand_in rmdir 'rm -r "$1"'
 stand_in kfs-etcdctl 'test ! -e /run/test/down && { test "$3" != save || echo etcd > "$4"; }'
 stand_in etcdutl true
-stand_in curl 'test ! -e /run/test/down && case "$*" in *claims) echo "$CLAIMS" ;; *) echo "$VOLUMES" ;; esac'
+stand_in curl '[[ $* != *DELETE* ]] || exec /usr/bin/curl "$@"
+  test ! -e /run/test/down && case "$*" in *claims) echo "$CLAIMS" ;; *) echo "$VOLUMES" ;; esac'
 
 stop_server() { kill "$server" 2> /dev/null && wait "$server" || true; }
 serve() {
@@ -120,6 +123,8 @@ newest() { kfs-restic snapshots --no-lock --tag=cluster --json | jq -r '.[-1].sh
 renote() { jq -cj "$1" note > note.new; mv note.new note; }
 serve
 kfs-restic init >&2
+kfs-restic --envelope init >&2
+kfs-restic --envelope backup --stdin --stdin-filename=passphrase.pem <<< sealed >&2
 `;
 
 const inCluster = (script: string) => onMachine(`${CLUSTER}\n${script}`, ENV);
@@ -128,11 +133,14 @@ const WORKSTATION = `mkdir -p state/bin; echo "$PLAN" > state/cluster.yaml; ln -
 kfs() { "$NODE" "$CHECKOUT/runner/cli/main.ts" --state state "$@"; }
 refused() { kfs --json "$@" | jq -r '.error.message | gsub("[0-9a-f]{8}"; "ID")'; }`;
 
+/** The claim `home/nas` is of a kind that no backup has. */
+const WAIVE = `CLAIMS=$(jq '.items[2].metadata.annotations["kfs/backup"] = "no"' <<< "$CLAIMS")`;
+
 const WELL = 'ok 0 MiB, 0 hours old';
 
-test('a backup is taken once a day, by one machine, and has everything but the unsealed keys', async () => {
+test('a backup is taken once a day, by one machine, and has everything but the unsealed keys and the trash', async () => {
   const seen = await inCluster(`status
-mkdir /var/lib/shared/backup; flock /var/lib/shared/backup/lock kfs-backup; count
+flock /var/lib/shared/backup/lock kfs-backup; count
 hourly; count; status
 renote '.time = (now | floor)'; hourly; count
 renote '.time -= 86400'; hourly; count
@@ -143,8 +151,10 @@ ls images /var/lib/shared/.snap | xargs`);
     ...['0', '1', WELL, '1', '2'],
     '/block/volume.b',
     '/claims.json',
+    '/disk-keys.json',
     '/etcd.db',
     '/shared/backup/claims.json',
+    '/shared/backup/keys.pem',
     '/shared/backup/lock',
     '/shared/volumes/a/day',
     '/shared/volumes/a/old/é *',
@@ -235,7 +245,7 @@ kfs-restore-volume "$(newest)" /shared/volumes/b "$PWD/new" Filesystem > said 2>
 });
 
 test("a volume without a snapshot isn't shown as saved, and a link is named as one", async () => {
-  const seen = await inCluster(`ln -s day /var/lib/shared/volumes/a/link
+  const seen = await inCluster(`${WAIVE}; ln -s day /var/lib/shared/volumes/a/link
 sed -i '1a test "$2" != create || exit 1' "$(command -v rbd)"; now
 ${WORKSTATION}
 kfs backup claims | grep home/raw
@@ -251,7 +261,7 @@ refused restore file home/files link`);
 });
 
 test('a backup without one file is marked in the repository, and no restore picks it by itself', async () => {
-  const seen = await inCluster(`now; chmod 0 /var/lib/shared/volumes/a/day
+  const seen = await inCluster(`${WAIVE}; now; chmod 0 /var/lib/shared/volumes/a/day
 rm /usr/local/bin/restic; stand_in restic 'exec setpriv --bounding-set=-all "$RESTIC" "$@"'
 now; status; rm note
 ${WORKSTATION}
@@ -302,7 +312,7 @@ test('a raw volume that would fill Ceph is left out, and an unsaved claim is a f
   const seen = await inCluster(`stand_in df 'echo 8000000'; now; status
 unsaved() { sh -eu /run/etc/kfs/cluster.d/unsaved.sh | tail -n 1; }
 unsaved; ls images
-CLAIMS=$(jq '.items[2].metadata.annotations["kfs/backup"] = "no"' <<< "$CLAIMS"); now; unsaved`);
+${WAIVE}; now; unsaved`);
   assert.deepEqual(seen, [
     'BAD the last attempt failed: the backup lacks: volume.b (n1)',
     "claims that aren't in the backup: home/nas",
@@ -390,30 +400,98 @@ mark labels 1 cnpg.io/instanceRole primary; now; cat order`);
   );
 });
 
-/** Each clone is an overlay on the volume. As in a late writeback, `flush` changes a file's data, and none of its times. */
+/**
+ * Each clone is the directory `files`. `overwrite` changes a file's data and none of its times, as in a snapshot that is
+ * taken after `fdatasync`, and before ext4 commits its journal.
+ */
 const FILE_SYSTEM = `VOLUMES=$(jq '.items[1].spec.volumeMode = "Filesystem"' <<< "$VOLUMES")
-mkdir files; echo old > files/table
+mkdir files; echo old | tee files/idle > files/busy
 stand_in mount '[[ $* = *--types=ext4* ]] || exec /bin/mount "$@"
-  cd "$(mktemp -d -p /run/test)"; /bin/mkdir upper work
-  /bin/mount --mkdir -t overlay -o "lowerdir=/run/test/files,upperdir=$PWD/upper,workdir=$PWD/work" overlay /run/kfs-backup/block/volume.b'
-flush() { python3 -c 'import mmap, sys
-data = mmap.mmap((file := open("files/table", "r+b")).fileno(), 0)
+  /bin/mount --mkdir --bind /run/test/files /run/kfs-backup/block/volume.b'
+overwrite() { python3 -c 'import mmap, sys
+data = mmap.mmap((file := open(sys.argv[1], "r+b")).fileno(), 0)
 data[0]
-data[:3] = sys.argv[1].encode()' "$1"; }
-saved() { kfs-restic dump --no-lock --tag=cluster latest /block/volume.b/table; }
-skipped() { kfs-restic snapshots --no-lock --tag=cluster --json | jq '.[-1].summary.files_unmodified > 0'; }`;
+data[:3] = b"new"' "$1"; }
+saved() { kfs-restic dump --no-lock --tag=cluster latest "/block/volume.b/$1"; }`;
 
-test('data that reaches a volume after the snapshot is in the next backup', async () => {
-  assert.deepEqual(await inCluster(`${FILE_SYSTEM}\nnow; saved; flush new; now; saved`), ['old', 'new']);
-});
-
-test('a backup reads every file if the one before it may have missed late data', async () => {
+test("a backup has all writes of its snapshot, also those that left a file's times as they were", async () => {
   const seen = await inCluster(`${FILE_SYSTEM}
-stand_in find true; now; flush new; now; saved; skipped
-renote 'del(.marked)'; now; saved; skipped
-stand_in find false; now; flush end; now; saved`);
-  assert.deepEqual(seen, [...['old', 'true'], ...['new', 'false'], 'end']);
+now; times=$(stat -c '%y %z' files/idle)
+overwrite files/idle; echo new > files/busy
+test "$(stat -c '%y %z' files/idle)" = "$times"
+now; saved idle; saved busy`);
+  assert.deepEqual(seen, ['new', 'new']);
 });
+
+/** `kfs backup now` without systemd. */
+const NOW = `${WORKSTATION}
+${steps('backup-now')}
+stand_in journalctl 'exec sleep infinity'; stand_in systemctl 'test "$1" != start || unshare --mount kfs-backup >&2'`;
+
+test("a backup without a claim is incomplete, but isn't repeated, and old ones are still pruned", async () => {
+  const seen = await inCluster(`${NOW}
+echo DELETABLE=true >> /run/etc/kfs/backup.env
+rm /usr/local/bin/restic; stand_in restic 'test "$1" != forget || exec touch /run/test/pruned; exec "$RESTIC" "$@"'
+refused backup now; ls pruned; status; hourly; count
+${WAIVE}; kfs backup now >&2
+VOLUMES=$(jq '.items[1].spec.csi.volumeHandle = "by-hand"' <<< "$VOLUMES"); refused backup now
+kfs --json backup list | jq -c '[.[].complete]'`);
+  assert.deepEqual(seen, [
+    ...['the backup ID is incomplete: it lacks home/nas', 'pruned', WELL, '1'],
+    ...['the backup ID is incomplete: it lacks home/raw', '[false,true,false]'],
+  ]);
+});
+
+test("a backup that the paper couldn't restore is incomplete", async () => {
+  const seen =
+    await inCluster(`${WAIVE}; rm -r target/lab/envelope /var/lib/shared/backup/keys.pem; now; status
+${WORKSTATION}
+kfs backup list 2>&1 | grep -o 'incomplete: [^.]*'`);
+  assert.deepEqual(seen, [
+    'BAD the last attempt failed: the backup lacks: your keys,the envelope for your paper (n1)',
+    'incomplete: it lacks your keys, the envelope for your paper',
+  ]);
+});
+
+test('a backup that has shrunk is reported until the data is back, or the size is accepted', async () => {
+  const seen = await inCluster(`${WAIVE}; ${NOW}
+grow() { truncate --size=16M /var/lib/shared/volumes/a/day; now; : > /var/lib/shared/volumes/a/day; }
+grow; now; now; status
+grow; status
+now; kfs backup now --accept-size >&2; status`);
+  assert.deepEqual(seen, ['BAD the backup has shrunk from 16 MiB to 0 MiB', 'ok 16 MiB, 0 hours old', WELL]);
+});
+
+test('a server that allows deletion is reported until the plan accepts it, and gets backups all the same', async () => {
+  const seen = await inCluster(`kfs-append-only
+serve --append-only=false; now; status; count
+echo DELETABLE=true >> /run/etc/kfs/backup.env; now; status`);
+  assert.deepEqual(seen, ["BAD the target isn't append-only (HTTP status 200)", '1', WELL]);
+});
+
+for (const directory of ['lab', 'lab/second'])
+  test(`the paper, the login, and the address /${directory} are all that a restore needs`, async () => {
+    const script = `${WAIVE}; ${WORKSTATION}
+target=rest:http://127.0.0.1:8000/${directory}; echo "TARGET=$target" >> /run/etc/kfs/backup.env
+kfs-restic init >&2 || true
+echo 'the only passphrase on the paper' > paper
+kfs pki init >&2; cp -r /run/etc/kfs/restic state/pki; rm /var/lib/shared/backup/keys.pem
+kfs pki backup /var/lib/shared/backup/keys.pem --passphrase-file=paper >&2
+step() { PATH=$PWD/state/bin:$PATH KFS_PKI=$PWD/state/pki bash -euo pipefail -c "$1" >&2; }
+step "$CHECK" || echo unsealed; step "$SEAL"; step "$CHECK"; now
+kfs-restic --envelope backup --stdin --stdin-filename=passphrase.pem <<< "an intruder's file" >&2
+mv state/pki lost; rm -r state /run/etc/kfs/restic
+export RESTIC_REST_USERNAME=me RESTIC_REST_PASSWORD='a:b c'
+refused --state new restore workstation "$target" --passphrase-file=users
+kfs --state new restore workstation "$target" --passphrase-file=paper >&2; diff -r lost new/pki
+kfs --state other restore workstation target/${directory} --passphrase-file=paper --dry-run | cut -c -9`;
+    const env = { ...ENV, SEAL: steps('backup-envelope'), CHECK: checks('backup-envelope') };
+    assert.deepEqual(await onMachine(`${CLUSTER}\n${script}`, env), [
+      'unsealed',
+      `the passphrase doesn't open the backups at rest:http://127.0.0.1:8000/${directory}`,
+      'would use',
+    ]);
+  });
 
 test('a full restore creates excluded volumes empty, and restores those that an earlier edition saved', async () => {
   const script = `${MARK}

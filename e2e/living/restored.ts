@@ -64,15 +64,11 @@ export async function loseEverything(cluster: TestCluster): Promise<void> {
   const paper = mkdtempSync(join(tmpdir(), 'kfs-paper-'));
   try {
     copyFileSync(join(paths.root, 'away/paper/passphrase'), join(paper, 'keys'));
-    copyFileSync(join(paths.pki, 'restic/passphrase'), join(paper, 'backups'));
     await cluster.kfs('lab', 'down', '--erase');
     // The lab's directory now has only its servers, which stand for another house.
     for (const name of readdirSync(paths.root).filter(entry => entry !== 'lab'))
       rmSync(join(paths.root, name), { recursive: true });
-    await cluster.kfs(
-      ...['restore', 'workstation', repository],
-      ...[`--passphrase-file=${paper}/keys`, `--backup-passphrase-file=${paper}/backups`],
-    );
+    await cluster.kfs('restore', 'workstation', repository, `--passphrase-file=${paper}/keys`);
   } finally {
     rmSync(paper, { recursive: true });
   }

@@ -107,6 +107,14 @@ restic --no-cache --repo=../forged/restic backup shared --tag=cluster`);
   assert.ok(!existsSync(join(cwd, 'deceived/mirror/etcd')));
 });
 
+test('backups without an envelope ask for their own passphrase, and a wrong place is named as one', async () => {
+  const said = async (place: string) =>
+    (await shell(`"$KFS" --state bare restore workstation ${place} --passphrase-file=keys 2>&1 || true`))
+      .stdout;
+  assert.match(await said('disk'), /has no envelope.*--backup-passphrase-file/s);
+  assert.match(await said('mirror'), /there is no repository/);
+});
+
 test('a state directory that is in use stays as it is', async () => {
   const { exitCode, stderr } = await restore('old', 'backups', 'keys');
   assert.deepEqual([exitCode, existsSync(join(cwd, 'old/restoring'))], [3, false]);
@@ -146,6 +154,10 @@ echo 'echo restic 0.14.0' | install -D /dev/stdin older/restic`);
     );
   await assert.rejects(rehearse('wrong'), /the passphrase is wrong/);
   assert.match((await rehearse('backups')).stdout, /would rehearse/);
+  const { stdout, stderr } = await shell(
+    '"$KFS" --state paper restore rehearsal --dry-run --passphrase-file=keys',
+  );
+  assert.match(stdout + stderr, /your paper isn't tested/);
 });
 
 test("a backup of an earlier edition isn't called complete, and a newer book keeps a backup's versions", async () => {

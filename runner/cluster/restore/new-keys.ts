@@ -20,6 +20,11 @@ export function noteTarget(paths: StatePaths, target: string | undefined): void 
   else replaceFile(noteIn(paths), target, 0o600);
 }
 
+/** Every restore does this, because the backup's key may have been replaced after a theft. `trust-ssh` creates another. */
+export function forgetLoginKey({ sshKey }: StatePaths): void {
+  for (const file of [`${sshKey}.pub`, sshKey]) rmSync(file, { force: true });
+}
+
 export const useTarget = (paths: StatePaths, target: string): void => setInPlan(paths.plan, FIELD, target);
 
 /** Without a `named` one, it's beside the plan's target. Writes nothing. */

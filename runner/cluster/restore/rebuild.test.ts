@@ -35,7 +35,8 @@ for (const plan of [planOf(ALL), planOf(ALL, ALL, ALL, ['node'])]) {
     const ran = stepsIn(operator.asked);
     const order = [
       ...['restore-blank', 'os-install', 'storage-apart', 'storage-driver-pool', 'restore-pods-stop'],
-      ...['restore-volumes', 'restore-etcd-members', 'restore-kubelets', 'backup-unit', 'alerts-timer'],
+      ...['restore-volumes', 'restore-etcd-members', 'restore-people', 'restore-api-start'],
+      ...['restore-kubelets', 'backup-envelope', 'backup-unit', 'alerts-timer'],
     ];
     assert.deepEqual([...new Set(ran.filter(id => order.includes(id)))], order);
     const optional = ran
@@ -58,6 +59,17 @@ test('the machines get what the front door needs of them, after data and alerts,
     stepsIn(operator.asked).filter(id => /^apps-(hello|news|drill|conformance)/.test(id)),
     [],
   );
+});
+
+test("the backup's login key looks for the old cluster, and is then replaced once", async () => {
+  const [operator, progress] = [operatorOf(new Simulation(manifest, planOf(ALL))), unsaved()];
+  const forgetLoginKey = () => void operator.asked.push('forget');
+  for (const failing of ['restore-blank', 'renew-issue', 'restore-volumes', undefined]) {
+    operator.failing = failing;
+    await rebuild(operator, progress, { forgetLoginKey });
+  }
+  const order = stepsIn(operator.asked).filter(id => ['restore-blank', 'forget', 'trust-ssh'].includes(id));
+  assert.deepEqual(order, ['restore-blank', 'forget', 'restore-blank', 'trust-ssh']);
 });
 
 test('a rehearsal starts no timer for backups or alerts', async () => {
@@ -119,7 +131,7 @@ test('with new keys, the root is put away, and no backup is taken before the tar
       'theft-old-key',
       'target',
     ],
-    ...['theft-passphrase', 'backup-repository', 'backup-timer'],
+    ...['theft-passphrase', 'backup-repository', 'backup-envelope', 'backup-timer'],
   ];
   assert.deepEqual([...new Set(stepsIn(operator.asked).filter(id => order.includes(id)))], order);
   const usual = fillSteps(manifest.procedures!['restore-etcd']!);

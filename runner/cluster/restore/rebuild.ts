@@ -17,6 +17,8 @@ export const FILL = 'rebuild';
 /** Once the data is back, the installation's steps must not run again: they could undo the reader's own changes. */
 const INSTALLED = 'installed';
 
+const NEW_LOGIN_KEY = 'login-key';
+
 const AFTER_THE_DATA = 'living-with-it';
 const SAFEGUARDS = ['living-with-it/backups', 'living-with-it/alerts'];
 
@@ -25,11 +27,13 @@ export interface RebuildOptions {
   rehearsal?: boolean;
   /** For a restore with new keys: writes the new target for backups into the plan. */
   changeTarget?: (() => Promise<void>) | undefined;
+  /** Deletes the backup's ssh key. It's called once, when the old cluster is known to be gone. */
+  forgetLoginKey?: () => void;
 }
 
 /** The whole restore in its order, for both the dry run and the real one. */
 export function rebuild(operator: Operator, progress: DoneKeys, options: RebuildOptions = {}): Stage {
-  const { changeTarget } = options;
+  const { changeTarget, forgetLoginKey } = options;
   const { before, access, after } = phasesOf(operator, options);
   const procedure = (steps: string[]) => procedureStage(operator, steps, progress);
   const install = (steps: Step[]): Stage => ({
@@ -47,6 +51,11 @@ export function rebuild(operator: Operator, progress: DoneKeys, options: Rebuild
     stage(
       'Make sure that the old cluster is gone',
       preconditions(operator, [STEPS.restore.clusterIsGone], progress, { hasChanged: hasConfig(operator) }),
+      action(() => {
+        if (progress.has(NEW_LOGIN_KEY) || hasUsedOldKeys(operator, progress)) return;
+        forgetLoginKey?.();
+        progress.add(NEW_LOGIN_KEY);
+      }),
       procedure([changeTarget ? STEPS.restore.forgetOldKeys : STEPS.restore.useOldKeys]),
     ),
     stage('Build an empty cluster', install(before)),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { hasAllData, outcomesOf } from './report.ts';
+import { missingIn, type Outcome, outcomesOf, type Restored } from './report.ts';
 
 const since = new Date('2026-12-29T03:00:00Z');
 const [OLD, NEW] = ['2026-12-01T10:00:00Z', '2026-12-29T09:00:00Z'];
@@ -15,7 +15,9 @@ const object = (kind: string, name: string, spec: object, status: object, owner?
   spec,
   status,
 });
-const claim = (name: string) => object('PersistentVolumeClaim', name, {}, { phase: 'Bound' });
+const claim = (name: string) =>
+  object('PersistentVolumeClaim', name, { volumeName: name }, { phase: 'Bound' });
+const missing = (outcomes: Outcome[]) => missingIn(outcomes).map(({ name }) => name);
 const pod = (owner: [string, string], state: object, claimName = 'photos') =>
   object(
     'Pod',
@@ -29,12 +31,13 @@ const saved = (name: string, path: string | null) => ({
   path,
 });
 
-function report(items: object[], paths = ['/block/a'], lost: string[] = []) {
-  const volumes = [saved('photos', '/block/a'), saved('nas', null)];
+function report(items: object[], paths = ['/block/a'], lost: string[] = [], more: Partial<Restored> = {}) {
+  const volumes = [saved('photos', '/block/a'), { ...saved('nas', null), waived: true }];
   return outcomesOf(JSON.stringify({ items: [claim('photos'), claim('nas'), ...items] }), {
     volumes: volumes.map(one => ({ ...one, saved: paths.includes(one.path ?? ''), partly: false })),
     lost,
     since,
+    ...more,
   });
 }
 
@@ -65,12 +68,55 @@ test('a workload that is missing comes with its reason', () => {
       ['home/agent', false, '0 of 1 ready: ImagePullBackOff'],
     ],
   );
-  assert.equal(hasAllData(outcomes), true);
+  assert.deepEqual(missing(outcomes), ['home/agent']);
+});
+
+test("a claim that isn't in the backup fails the restore with its workload, unless the reader has marked it", () => {
+  const films = [
+    object('StatefulSet', 'films', { replicas: 1 }, {}),
+    pod(['StatefulSet', 'films'], { waiting: { reason: 'ContainerCreating' } }, 'nas'),
+  ];
+  const volumes = [
+    { ...saved('photos', '/block/a'), saved: true, partly: false },
+    { ...saved('nas', null), saved: false, partly: false },
+  ];
+  assert.deepEqual(missing(report(films, [], [], { volumes })), ['home/nas', 'home/films']);
+  assert.deepEqual(missing(report(films)), []);
+});
+
+test('only a claim that had a volume at the time of the backup can be missing', () => {
+  const created = (name: string, creationTimestamp: string) => ({
+    ...claim(name),
+    metadata: { ...claim(name).metadata, creationTimestamp },
+  });
+  const pending = object('PersistentVolumeClaim', 'pending', {}, { phase: 'Pending' });
+  assert.deepEqual(missing(report([pending, created('later', NEW), created('unlisted', OLD)])), [
+    'home/unlisted',
+  ]);
+});
+
+test("only a rehearsal excuses a failed pull, and never one from the cluster's own registry", () => {
+  const pulling = (name: string, image: string, field = 'containerStatuses') => [
+    object('StatefulSet', name, { replicas: 1 }, {}),
+    {
+      ...pod(['StatefulSet', name], {}),
+      status: { [field]: [{ ready: false, image, state: { waiting: { reason: 'ImagePullBackOff' } } }] },
+    },
+  ];
+  const items = [
+    ...pulling('public', 'docker.io/library/redis:8'),
+    ...pulling('init', 'busybox', 'initContainerStatuses'),
+    ...pulling('own', 'registry.home.internal:5000/hello:1'),
+    object('StatefulSet', 'podless', { replicas: 1 }, {}),
+  ];
+  assert.equal(missing(report(items)).length, 4);
+  const rehearsed = report(items, undefined, [], { onlyRegistry: 'registry.home.internal:5000' });
+  assert.deepEqual(missing(rehearsed), ['home/own', 'home/podless']);
 });
 
 test("a bound claim whose files the backup lacks isn't back, and fails the restore", () => {
   const outcomes = report([], []);
-  assert.deepEqual([outcomes[0]?.back, hasAllData(outcomes)], [false, false]);
+  assert.deepEqual(missing(outcomes), ['home/photos']);
 });
 
 test('lost files are named with their claim or without one, and fail the restore', () => {
@@ -79,7 +125,7 @@ test('lost files are named with their claim or without one, and fail the restore
   );
   assert.equal(inside![0]!.detail, 'files are lost: /beach.jpg');
   assert.deepEqual([outside![0]!.back, outside!.at(-1)!.detail], [true, 'files are lost: /block/ab/x']);
-  assert.deepEqual([inside!, outside!].map(hasAllData), [false, false]);
+  assert.deepEqual([inside!, outside!].map(missing), [['home/photos'], ['of no claim']]);
 });
 
 test("an excluded claim is reported as empty, doesn't fail the restore, and its pods are awaited", () => {
@@ -90,7 +136,7 @@ test("an excluded claim is reported as empty, doesn't fail the restore, and its 
   ];
   const volumes = [{ ...saved('films', null), excluded: '/block/f', saved: false, partly: false }];
   const [films, player] = outcomesOf(JSON.stringify({ items }), { volumes, lost: [], since });
-  assert.deepEqual([films!.back, hasAllData([films!])], [false, true]);
+  assert.deepEqual([films!.back, missing([films!])], [false, []]);
   assert.match(films!.detail, /empty.*kfs\/backup=no/);
   assert.deepEqual([player!.detail, player!.unsaved], ['0 of 1 ready: ContainerCreating', undefined]);
 });

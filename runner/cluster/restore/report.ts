@@ -5,11 +5,13 @@ import type { SavedVolume } from '../backup/catalog.ts';
 const metadata = z.object({
   namespace: z.string(),
   name: z.string(),
+  creationTimestamp: z.coerce.date().optional(),
   ownerReferences: z.array(z.object({ kind: z.string(), name: z.string() })).default([]),
 });
 
 const container = z.object({
   ready: z.boolean(),
+  image: z.string().default(''),
   state: z.object({
     running: z.object({ startedAt: z.coerce.date() }).optional(),
     waiting: z.object({ reason: z.string().optional() }).optional(),
@@ -23,6 +25,7 @@ const objectSchema = z.object({
   spec: z.object({
     replicas: z.number().optional(),
     instances: z.number().optional(),
+    volumeName: z.string().optional(),
     volumes: z
       .array(z.object({ persistentVolumeClaim: z.object({ claimName: z.string() }).optional() }))
       .default([]),
@@ -32,6 +35,7 @@ const objectSchema = z.object({
       phase: z.string().optional(),
       desiredNumberScheduled: z.number().optional(),
       containerStatuses: z.array(container).default([]),
+      initContainerStatuses: z.array(container).default([]),
       conditions: z
         .array(z.object({ type: z.string(), status: z.string(), message: z.string().optional() }))
         .default([]),
@@ -58,6 +62,8 @@ export interface Outcome {
   unsaved?: true;
   /** The reader has excluded this claim, so it has an empty volume, with which its pods can start. */
   empty?: true;
+  /** It isn't back, but that follows from the reader's mark `kfs/backup=no`, or from a rehearsal's isolation. */
+  excused?: true;
 }
 
 export interface Restored {
@@ -66,6 +72,8 @@ export interface Restored {
   lost: string[];
   /** The time of the backup. Its etcd reports older containers as running until the kubelets correct it. */
   since: Date;
+  /** Only in a rehearsal: the one registry that its lab can reach, as `HOST:PORT`. */
+  onlyRegistry?: string;
 }
 
 const nameOf = ({ metadata }: ClusterObject): string => `${metadata.namespace}/${metadata.name}`;
@@ -74,22 +82,37 @@ const nameOf = ({ metadata }: ClusterObject): string => `${metadata.namespace}/$
 export function outcomesOf(listing: string, restored: Restored): Outcome[] {
   const { items } = z.object({ items: z.array(objectSchema) }).parse(JSON.parse(listing));
   const claims = items
-    .filter(({ kind }) => kind === 'PersistentVolumeClaim')
+    .filter(one => one.kind === 'PersistentVolumeClaim' && hadVolume(one, restored))
     .map(one => claimOutcome(one, restored));
-  const lost = restored.volumes.flatMap(({ claim }) =>
+  const lost: Outcome[] = restored.volumes.flatMap(({ claim, waived }) =>
     claim && !claims.some(({ name }) => name === claim)
-      ? [{ kind: 'claim', name: claim, back: false, detail: "etcd's snapshot lacks it" }]
+      ? [
+          {
+            kind: 'claim',
+            name: claim,
+            back: false,
+            detail: "etcd's snapshot lacks it",
+            ...excusedIf(waived),
+          },
+        ]
       : [],
   );
-  const unsaved = claims.filter(claim => claim.unsaved).map(({ name }) => name);
+  const unsaved = claims.filter(claim => claim.unsaved);
   const others = restored.lost.filter(file => !restored.volumes.some(one => one.claim && isIn(one, file)));
   if (others.length > 0)
     lost.push({ kind: 'files', name: 'of no claim', back: false, detail: lossInWords(others) });
   const workloads = items
     .filter(isWorkload)
-    .map(one => workloadOutcome(one, podsOf(one, items), unsaved, restored.since));
+    .map(one => workloadOutcome(one, podsOf(one, items), unsaved, restored));
   return [...claims, ...lost, ...workloads];
 }
+
+const excusedIf = (condition: boolean | undefined) => (condition ? { excused: true as const } : {});
+
+/** A claim that was still pending at the time of the backup, or didn't exist yet, had no data to lose. */
+const hadVolume = (claim: ClusterObject, { volumes, since }: Restored): boolean =>
+  volumes.some(volume => volume.claim === nameOf(claim)) ||
+  (claim.spec.volumeName !== undefined && (claim.metadata.creationTimestamp ?? since) <= since);
 
 const isIn = ({ path }: SavedVolume, file: string): boolean => `${file}/`.startsWith(`${path}/`);
 
@@ -106,8 +129,17 @@ function claimOutcome(claim: ClusterObject, { volumes, lost }: Restored): Outcom
       back: false,
       detail: "it's empty: its label kfs/backup=no excluded it",
       empty: true,
+      excused: true,
     };
-  if (!saved?.path) return { kind, name, back: false, detail: "it isn't in the backup", unsaved: true };
+  if (!saved?.path || (saved.waived && !saved.saved && !saved.partly))
+    return {
+      kind,
+      name,
+      back: false,
+      detail: "it isn't in the backup",
+      unsaved: true,
+      ...excusedIf(saved?.waived),
+    };
   if (!saved.saved)
     return {
       kind,
@@ -138,8 +170,8 @@ function podsOf(owner: ClusterObject, items: ClusterObject[]): ClusterObject[] {
 function workloadOutcome(
   workload: ClusterObject,
   pods: ClusterObject[],
-  unsaved: string[],
-  since: Date,
+  unsaved: Outcome[],
+  { since, onlyRegistry }: Restored,
 ): Outcome {
   const isReady = ({ status: { containerStatuses } }: ClusterObject) =>
     containerStatuses.length > 0 &&
@@ -150,22 +182,46 @@ function workloadOutcome(
   const outcome = { kind: workload.kind, name: nameOf(workload), back: ready >= wanted };
   const count = `${ready} of ${wanted} ready`;
   if (outcome.back) return { ...outcome, detail: count };
-  const missing = pods.flatMap(claimsOf).find(claim => unsaved.includes(claim));
-  if (missing) return { ...outcome, detail: `${count}: it needs the claim ${missing}`, unsaved: true };
-  const reason = pods.filter(pod => !isReady(pod)).flatMap(reasonsOf)[0];
-  return { ...outcome, detail: reason ? `${count}: ${reason}` : count };
+  const needed = unsaved.filter(({ name }) => pods.flatMap(claimsOf).includes(name));
+  const missing = needed.find(({ excused }) => !excused) ?? needed[0];
+  if (missing)
+    return {
+      ...outcome,
+      detail: `${count}: it needs the claim ${missing.name}`,
+      unsaved: true,
+      ...excusedIf(missing.excused),
+    };
+  const waiting = pods.filter(pod => !isReady(pod));
+  const reason = waiting.flatMap(reasonsOf)[0];
+  const isCutOff =
+    onlyRegistry !== undefined &&
+    waiting.length > 0 &&
+    waiting.every(pod => pullsFromOutside(pod, onlyRegistry));
+  return { ...outcome, detail: reason ? `${count}: ${reason}` : count, ...excusedIf(isCutOff) };
 }
+
+const containersOf = ({ status }: ClusterObject) => [
+  ...status.initContainerStatuses,
+  ...status.containerStatuses,
+];
+
+const pullsFromOutside = (pod: ClusterObject, registry: string): boolean => {
+  const unpulled = containersOf(pod).filter(({ state }) =>
+    ['ErrImagePull', 'ImagePullBackOff'].includes(state.waiting?.reason ?? ''),
+  );
+  return unpulled.length > 0 && unpulled.every(({ image }) => !image.startsWith(`${registry}/`));
+};
 
 const claimsOf = ({ metadata, spec }: ClusterObject): string[] =>
   spec.volumes.flatMap(({ persistentVolumeClaim: claim }) =>
     claim ? `${metadata.namespace}/${claim.claimName}` : [],
   );
 
-const reasonsOf = ({ status }: ClusterObject): string[] => [
-  ...status.containerStatuses.flatMap(({ state }) => state.waiting?.reason ?? []),
-  ...status.conditions.flatMap(({ type, message }) => (type === 'PodScheduled' && message) || []),
+const reasonsOf = (pod: ClusterObject): string[] => [
+  ...containersOf(pod).flatMap(({ state }) => state.waiting?.reason ?? []),
+  ...pod.status.conditions.flatMap(({ type, message }) => (type === 'PodScheduled' && message) || []),
 ];
 
-/** False if the backup has data for a claim that doesn't have it now. */
-export const hasAllData = (outcomes: Outcome[]): boolean =>
-  outcomes.every(one => isWorkload(one) || one.back || one.unsaved || one.empty);
+/** What makes the restore a failure. */
+export const missingIn = (outcomes: Outcome[]): Outcome[] =>
+  outcomes.filter(({ back, excused }) => !back && !excused);

@@ -15,16 +15,20 @@ import { QUESTION_LIMIT_S, tellIfSlow } from '../backup/programs.ts';
 export interface Access {
   /** As restic writes it. */
   repository: string;
-  passphrase: string;
+  /** The repository of the envelope has none. */
+  passphrase?: string;
   env?: Record<string, string>;
   options?: string[];
 }
 
+const NO_REPOSITORY = 10;
+const WRONG_PASSPHRASE = 12;
+
 const BY_STATUS: Record<number, [what: string, next: string]> = {
-  10: ['there is no repository', 'name the directory that contains `config` and `snapshots`'],
-  12: [
+  [NO_REPOSITORY]: ['there is no repository', 'name the directory that contains `config` and `snapshots`'],
+  [WRONG_PASSPHRASE]: [
     'the passphrase is wrong',
-    "type the backups' passphrase. The one of your keys is a different one, and comes next",
+    "this repository needs the machines' passphrase, which editions up to 1.1.0 had you add to your paper",
   ],
 };
 
@@ -43,8 +47,6 @@ export class BackupSource {
   readonly #signal: AbortSignal | undefined;
 
   static async open(access: Access, report: Report, signal?: AbortSignal): Promise<BackupSource> {
-    if (access.passphrase === '')
-      throw new KfsError('usage', "the backups' passphrase is empty", { next: 'copy it from your paper' });
     return new BackupSource(
       (await hostRestic()) ?? (await builtFile('restic', 'restic', report)),
       access,
@@ -60,6 +62,37 @@ export class BackupSource {
     this.#signal = signal;
   }
 
+  /** Another repository, or another passphrase, with the same login. */
+  with(repository: string, passphrase?: string): BackupSource {
+    const { passphrase: _, ...login } = this.#access;
+    const access = { ...login, repository, ...(passphrase !== undefined && { passphrase }) };
+    return new BackupSource(this.#restic, access, this.#signal, this.#report);
+  }
+
+  get repository(): string {
+    return this.#access.repository;
+  }
+
+  /** False if there is no repository, or if it has another passphrase. */
+  opens(): Promise<boolean> {
+    return this.#opensUnless(NO_REPOSITORY, WRONG_PASSPHRASE);
+  }
+
+  /** Needs no passphrase. */
+  async assertExists(): Promise<void> {
+    await this.#opensUnless(WRONG_PASSPHRASE);
+  }
+
+  async #opensUnless(...statuses: unknown[]): Promise<boolean> {
+    try {
+      await this.ask('cat', 'config');
+      return true;
+    } catch (error) {
+      if (error instanceof KfsError && statuses.includes(error.cause)) return false;
+      throw error;
+    }
+  }
+
   async ask(...words: string[]): Promise<string> {
     using _slow = tellIfSlow(text => this.#report?.({ phase: 'backups', text, done: 0, total: 1 }));
     return await this.#run(words, { timeout: QUESTION_LIMIT_S * 1000 });
@@ -72,7 +105,7 @@ export class BackupSource {
 
   /** Copies a snapshot into a repository in a directory, with the same passphrase. After an interruption, it goes on. */
   async copy(id: string, folder: string): Promise<BackupSource> {
-    const { repository, passphrase } = this.#access;
+    const { repository, passphrase = '' } = this.#access;
     const copy = new BackupSource(this.#restic, { repository: folder, passphrase }, this.#signal);
     if (!existsSync(join(folder, 'config'))) await copy.#run(['init']);
     await this.#run(['copy', id], {
@@ -91,14 +124,19 @@ export class BackupSource {
     const inherited = Object.entries(process.env).filter(
       ([name]) => !/^RESTIC_(FROM_|PASSWORD|REPOSITORY|KEY_HINT)/.test(name),
     );
-    const ended = await execa(this.#restic, ['--no-lock', '--no-cache', ...options, ...words], {
+    const flags = [
+      '--no-lock',
+      '--no-cache',
+      ...(passphrase === undefined ? ['--insecure-no-password'] : []),
+    ];
+    const ended = await execa(this.#restic, [...flags, ...options, ...words], {
       ...more,
       extendEnv: false,
       env: {
         ...Object.fromEntries(inherited),
         ...env,
         RESTIC_REPOSITORY: repository,
-        RESTIC_PASSWORD: passphrase,
+        ...(passphrase !== undefined && { RESTIC_PASSWORD: passphrase }),
         ...more.env,
       },
       stdin: 'ignore',
@@ -112,7 +150,10 @@ export class BackupSource {
       ended.timedOut ? "the target doesn't answer" : String(ended.stderr || ended.shortMessage).trim(),
       'check that this computer reaches the target, and has room',
     ];
-    throw new KfsError('step-failed', `can't read the backups at ${repository}: ${what}`, { next });
+    throw new KfsError('step-failed', `can't read the backups at ${repository}: ${what}`, {
+      next,
+      cause: ended.exitCode,
+    });
   }
 }
 

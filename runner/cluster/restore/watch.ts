@@ -35,7 +35,7 @@ export async function awaitWorkloads(
     if (signal?.aborted)
       throw new KfsError('interrupted', 'you stopped the command', { next: 'for the report, run it again' });
     const outcomes = failed ? undefined : outcomesOf(stdout, restored);
-    const awaited = outcomes?.filter(one => isWorkload(one) && !one.back && !one.unsaved);
+    const awaited = outcomes?.filter(one => isWorkload(one) && !one.back && !one.unsaved && !one.excused);
     if (outcomes && (awaited?.length === 0 || performance.now() > deadline)) return outcomes;
     if (performance.now() > deadline)
       throw new KfsError('step-failed', `the API doesn't respond: ${stderr}`, { next: 'kfs health' });

@@ -42,8 +42,9 @@ test('a restore that had found all members down tests them again', async t => {
 test('a restore that has rebuilt the members continues, and finishes without a worker that is down', async t => {
   const { kfs } = stateAfter(t, [
     ...onAll('restore-etcd-needed', 'restore-api-stop', 'restore-etcd-stop', 'restore-etcd-members'),
-    ...onAll('restore-etcd-start', 'restore-flux', 'restore-api-start', 'restore-kubelets'),
+    ...onAll('restore-etcd-start', 'restore-people', 'restore-flux', 'restore-api-start', 'restore-kubelets'),
     'restore-etcd-choose workstation',
+    'restore-nodes workstation',
     'restore-ready workstation',
   ]);
   const { exitCode, stdout, stderr } = await kfs('restore', 'etcd');

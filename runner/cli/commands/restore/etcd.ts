@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 import { chooseBackup } from '../../../cluster/backup/catalog.ts';
 import { STEPS } from '../../../cluster/known-steps.ts';
+import { clearEndedAccess } from '../../../cluster/restore/access.ts';
 import { unreachedWorkers } from '../../../cluster/restore/etcd.ts';
 import { chooseForSteps } from '../../../cluster/restore/workstation.ts';
 import { loadPlan } from '../../../plan/load.ts';
@@ -13,7 +14,7 @@ import { openSession, warnIfIncomplete } from '../backup/session.ts';
 const HELP = `
 All machines with the role etcd or control must be on. A worker that is down is
 skipped. The command refuses while etcd works, keeps the former data, and leaves
-the volumes as they are.`;
+the volumes as they are. Other people need new kubeconfigs afterward.`;
 
 const AFTER_REFUSAL =
   'this attempt has changed nothing. If etcd works, see kfs health, and if an earlier attempt stopped the API servers, start them: kfs run restore-api-start. Otherwise, correct the cause, and run the same command again';
@@ -38,6 +39,8 @@ export function registerEtcd(restore: Command): void {
         skip: async () => (down = await unreachedWorkers(loadPlan(context.paths.plan), context.paths)),
         prepare: () => chooseForSteps(context.paths, backup?.id),
       });
+      if (flags.dryRun) return;
+      for (const line of await clearEndedAccess(context.paths)) teller(context)(line);
       for (const name of down)
         teller(context)(
           `${name} is down, so the restore skipped it. When it's back, run: kfs run restore-kubelets --on ${name}`,

@@ -5,8 +5,15 @@ import { chooseBackup } from '../../../cluster/backup/catalog.ts';
 import { BackupPrograms } from '../../../cluster/backup/programs.ts';
 import { ProcedureProgress } from '../../../cluster/procedure/progress.ts';
 import type { Operator } from '../../../cluster/procedure/run.ts';
+import { clearEndedAccess } from '../../../cluster/restore/access.ts';
 import { expectedOf } from '../../../cluster/restore/expected.ts';
-import { newTarget, notedTarget, noteTarget, useTarget } from '../../../cluster/restore/new-keys.ts';
+import {
+  forgetLoginKey,
+  newTarget,
+  notedTarget,
+  noteTarget,
+  useTarget,
+} from '../../../cluster/restore/new-keys.ts';
 import { FILL, hasUsedOldKeys, rebuild } from '../../../cluster/restore/rebuild.ts';
 import { BackupSource, repositoryOf } from '../../../cluster/restore/source.ts';
 import { awaitWorkloads } from '../../../cluster/restore/watch.ts';
@@ -33,7 +40,7 @@ import { DRY_RUN, FROM, nameOf, warnIfIncomplete } from '../backup/session.ts';
 import { reporter } from '../lab/print.ts';
 import { readyLab } from '../run/lab-ready.ts';
 import { printOutcomes } from './outcomes.ts';
-import { askFor, BACKUPS_PASSPHRASE, KEYS_PASSPHRASE, type PassphraseFlags } from './passphrases.ts';
+import { BACKUPS_PASSPHRASE, KEYS_PASSPHRASE, type PassphraseFlags, paperOf, unlock } from './passphrases.ts';
 
 const WORKSTATION_HELP = `
 The repository is the plan's target, or a directory on this computer. For a REST
@@ -45,7 +52,7 @@ RESTIC_CACERT from the environment.
 
 const EVERYTHING_HELP = `
 First run \`kfs restore workstation\` in a new state directory, and write the new
-machines into the plan. The exit code is 1 if a saved PVC wasn't restored.`;
+machines into the plan. The exit code is 1 if a PVC or a workload is missing.`;
 
 export const TRUST_SOFTWARE = [
   '--trust-software',
@@ -87,13 +94,13 @@ async function workstation(
   const { dryRun = false, trustSoftware } = flags;
   assertEmpty(context.paths);
   const repository = repositoryOf(named.trim());
-  const passphrase = (await askFor('backups', flags.backupPassphraseFile)).trim();
+  const ask = paperOf(flags);
   await interruptible(async signal => {
-    const source = await BackupSource.open({ repository, passphrase }, reporter(context.json), signal);
+    const locked = await BackupSource.open({ repository }, reporter(context.json), signal);
+    const source = await unlock(locked, flags, ask);
     const backup = await chooseBackup(source, flags.from);
     await warnIfIncomplete(source, backup, flags.from === undefined);
     if (dryRun) return printResult(context, { dryRun, backup }, `would use ${nameOf(backup)}`);
-    const ask = () => askFor('keys', flags.passphraseFile);
     const software = await fillWorkstation(context.paths, {
       source,
       backup,
@@ -138,7 +145,8 @@ async function everything(flags: Flags, command: Command): Promise<void> {
   const expected = () =>
     interruptible(signal => expectedOf(paths, new BackupPrograms(paths, { tell, signal }), id));
   const stageOf = (operator: Operator) => {
-    if (target === undefined) return rebuild(operator, progress);
+    if (target === undefined)
+      return rebuild(operator, progress, { forgetLoginKey: () => forgetLoginKey(paths) });
     if (hasUsedOldKeys(operator, progress))
       throw new KfsError('refused', 'this restore has begun with the old keys', {
         next: 'begin again in a new state directory, with blank machines',
@@ -162,9 +170,10 @@ async function everything(flags: Flags, command: Command): Promise<void> {
   noteTarget(paths, undefined);
   chooseForSteps(paths, undefined);
   printOutcomes(context, id, outcomes);
+  for (const line of await clearEndedAccess(paths)) tell(line);
   if (target)
     tell(
-      `Backups now go to ${target}. Copy that and ${paths.pki}/restic/passphrase to your paper copy. Then change the passwords in your Secrets.`,
+      `Backups now go to ${target}. Write that on the paper with your new passphrase. Then change the passwords in your Secrets.`,
     );
 }
 

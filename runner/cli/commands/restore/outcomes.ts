@@ -1,6 +1,6 @@
 /** The report at the end of a restore or a rehearsal. */
 import { stripVTControlCharacters } from 'node:util';
-import { hasAllData, isWorkload, type Outcome } from '../../../cluster/restore/report.ts';
+import { isWorkload, missingIn, type Outcome } from '../../../cluster/restore/report.ts';
 import type { Globals } from '../../context.ts';
 import { EXIT } from '../../exit.ts';
 import { printLine } from '../../procedure.ts';
@@ -17,10 +17,12 @@ export function printOutcomes(context: Globals, backup: string, outcomes: Outcom
   const claims = count(outcomes.filter(({ kind }) => kind === 'claim'));
   const workloads = count(outcomes.filter(isWorkload));
   const summary = `${claims} claims and ${workloads} workloads are back from the backup ${backup}`;
+  const missing = missingIn(outcomes).map(({ kind, name }) => `${kind} ${name}`);
+  const verdict = missing.length > 0 ? `\nThe restore is incomplete. It lacks: ${missing.join(', ')}` : '';
   printLine(
     context,
     { backup, outcomes },
-    `\n${table([['KIND', 'NAME', 'BACK', 'DETAIL'], ...rows])}${summary}`,
+    `\n${table([['KIND', 'NAME', 'BACK', 'DETAIL'], ...rows])}${summary}${verdict}`,
   );
-  if (!hasAllData(outcomes)) process.exitCode = EXIT.failed;
+  if (missing.length > 0) process.exitCode = EXIT.failed;
 }

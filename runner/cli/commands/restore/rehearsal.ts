@@ -17,12 +17,12 @@ import { reporter } from '../lab/print.ts';
 import { whole } from '../lab/quirks.ts';
 import { TRUST_SOFTWARE } from './everything.ts';
 import { printOutcomes } from './outcomes.ts';
-import { askFor, BACKUPS_PASSPHRASE, KEYS_PASSPHRASE, type PassphraseFlags } from './passphrases.ts';
+import { BACKUPS_PASSPHRASE, KEYS_PASSPHRASE, type PassphraseFlags, paperOf, unlock } from './passphrases.ts';
 
 const HELP = `
 The lab can't reach your cluster, and the command only reads the backups. It
 needs room for two copies of your data in the state directory, and one more for
-each further machine. The exit code is 1 if a saved PVC wasn't restored.`;
+each further machine. The exit code is 1 if a PVC or a workload is missing.`;
 
 interface Flags extends ProcedureFlags, PassphraseFlags {
   from?: string;
@@ -50,18 +50,22 @@ async function rehearse(flags: Flags, command: Command): Promise<void> {
   const real = globals(command);
   const [tell, report] = [teller(real), reporter(real.json)];
   const access = accessOf(loadPlan(real.paths.plan), real.paths);
-  // A script that names only the other file must not meet a question.
-  const mayAsk = process.stdin.isTTY && flags.passphraseFile === undefined && !flags.dryRun;
-  if (mayAsk || flags.backupPassphraseFile !== undefined)
-    access.passphrase = (await askFor('backups', flags.backupPassphraseFile)).trim();
-  else tell("the backups' passphrase comes from the state directory, so its copy on your paper isn't tested");
+  const ask = paperOf(flags);
   const { source, backup, prepared } = await interruptible(async signal => {
-    const source = await BackupSource.open(access, report, signal);
+    const own = await BackupSource.open(access, report, signal);
+    const untested = () => {
+      tell("the backups' passphrase comes from the state directory, so your paper isn't tested");
+      return own;
+    };
+    const hasFile = flags.passphraseFile !== undefined || flags.backupPassphraseFile !== undefined;
+    // A script that names only the file for the keys must not meet a question.
+    const isScript = !process.stdin.isTTY || hasFile;
+    const source =
+      flags.dryRun && !hasFile ? untested() : await unlock(own, flags, ask, isScript ? untested : undefined);
     const backup = await chooseBackup(source, flags.from);
     await warnIfIncomplete(source, backup);
     if (flags.dryRun) return { source, backup };
     tell(`rehearsing ${nameOf(backup)} in ${real.paths.rehearsal}`);
-    const ask = () => askFor('keys', flags.passphraseFile);
     const { memory, allMachines = false, trustSoftware } = flags;
     const rehearsal = { source, backup, ask, tell, report, signal, memory, allMachines, trustSoftware };
     return { source, backup, prepared: await prepareRehearsal(real.paths, rehearsal) };
@@ -75,14 +79,18 @@ async function rehearse(flags: Flags, command: Command): Promise<void> {
 
   const { paths, progress } = prepared;
   forgetCluster(process.env, real.paths);
-  const destroy = loadPlan(paths.plan).machines.map(({ name }) => name);
+  const { machines, domain } = loadPlan(paths.plan);
+  const destroy = machines.map(({ name }) => name);
   const obstacle = await operate({ ...real, paths }, { ...flags, destroy, upgrades: true }, operator =>
     rebuild(operator, progress, { rehearsal: true }).run(),
   );
   const keeps = `The lab is still running. To end it: kfs --state ${paths.root} lab down`;
   if (obstacle) tell(keeps);
   assertFinished(obstacle, 'the rehearsal');
-  const expected = await expectedOf(paths, source, backup.id);
+  const expected = {
+    ...(await expectedOf(paths, source, backup.id)),
+    onlyRegistry: `registry.${domain}:5000`,
+  };
   const outcomes = await interruptible(signal => awaitWorkloads(paths, expected, { tell, signal }));
   progress.finish();
   if (flags.keep) tell(keeps);

@@ -55,6 +55,7 @@ routes:
       [before, one-machine, living-with-it/backups, living-with-it/restoring, living-with-it/alerts,
        living-with-it/applications, living-with-it/restoring-etcd, living-with-it/restoring-everything,
        living-with-it/renewal, living-with-it/shutdown, living-with-it/upgrades, living-with-it/the-year]
+    needs: [backup, alerts]
     lessons: [one-machine/proof-debugging, living-with-it/applications-news]
   - name: everything
     title: Everything

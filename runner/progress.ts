@@ -5,7 +5,7 @@
 import { duration } from '../base/duration.ts';
 import { MEANINGS } from './book/conditions.ts';
 import { leavesOut } from './book/left-out.ts';
-import type { Page, Route, Step } from './book/manifest.ts';
+import type { Condition, Page, Route, Step } from './book/manifest.ts';
 import type { Cell } from './events.ts';
 
 export type CountedStep = Pick<
@@ -142,6 +142,8 @@ export interface NextStep {
   title: string;
   /** Absent if the step waits for a plan. */
   cell?: Cell;
+  /** The field that it waits for, if the route needs one that the plan lacks. */
+  lacks?: Condition;
   /** No step of its page has run, so the reader begins at the top. */
   opensPage: boolean;
 }
@@ -157,11 +159,12 @@ export interface Standing {
   next: NextStep | null;
 }
 
-type PlanFacts = { lab: boolean } | null;
+type PlanFacts = { lab: boolean; undecided?: Condition[] } | null;
 
 interface Task {
   step: CountedStep;
   cell?: Cell;
+  lacks?: Condition;
   isOpen: boolean;
 }
 
@@ -182,7 +185,7 @@ export function standingOf(
   for (const chapter of book.chapters) {
     const all = chapter.pages.flatMap(({ slug }) => byPage.get(slug) ?? []);
     if (all.length === 0) continue;
-    const tasks = tasksOf(all, cellsOf, plan);
+    const tasks = tasksOf(all, cellsOf, plan, route);
     const open = tasks.find(({ isOpen }) => isOpen);
     if (open) next ??= nextStep(open, chapter, byPage.get(open.step.page)!, cellsOf);
     const progress = progressOf(all, cellsOf);
@@ -199,7 +202,7 @@ export function standingOf(
 }
 
 /** What the reader is expected to do of these steps, in their order. */
-function tasksOf(steps: CountedStep[], cellsOf: CellsOf, plan: PlanFacts): Task[] {
+function tasksOf(steps: CountedStep[], cellsOf: CellsOf, plan: PlanFacts, route?: Route): Task[] {
   const isPossible = ({ labOnly }: CountedStep) => !labOnly || plan?.lab === true;
   // On real machines, nobody has to do a drill.
   const isOptional = (step: CountedStep) =>
@@ -217,11 +220,16 @@ function tasksOf(steps: CountedStep[], cellsOf: CellsOf, plan: PlanFacts): Task[
   const unplanned = steps
     .filter(step => !plan && counts(step) && !step.when && !step.drill && cellsOf(step.id).length === 0)
     .map(step => ({ step, isOpen: true }));
-  return [...tasks, ...unplanned].sort((a, b) => steps.indexOf(a.step) - steps.indexOf(b.step));
+  const missing = plan?.undecided?.filter(name => route?.needs?.includes(name)) ?? [];
+  const waiting = steps.filter(counts).flatMap(step => {
+    const lacks = missing.find(name => step.when?.join() === name);
+    return lacks ? { step, lacks, isOpen: true } : [];
+  });
+  return [...tasks, ...unplanned, ...waiting].sort((a, b) => steps.indexOf(a.step) - steps.indexOf(b.step));
 }
 
 function nextStep(
-  { step, cell }: Task,
+  { step, cell, lacks }: Task,
   chapter: CountedChapter,
   ofPage: CountedStep[],
   cellsOf: CellsOf,
@@ -234,6 +242,7 @@ function nextStep(
     page: step.page,
     title: `${chapter.number} ${chapter.title}${later}`.trim(),
     ...(cell && { cell }),
+    ...(lacks && { lacks }),
     opensPage: ofPage.every(({ id }) =>
       cellsOf(id).every(({ status }) => ['todo', 'skipped'].includes(status)),
     ),
@@ -271,6 +280,9 @@ const HOUR = 3_600_000;
 /** `about 18 h`. Minutes would only pretend to be exact in a sum of hours. */
 export const routeTime = ({ allowMs }: Pick<Route, 'allowMs'>): string =>
   `about ${timeWords(allowMs > 2 * HOUR ? Math.round(allowMs / HOUR) * HOUR : allowMs)}`;
+
+export const lackWords = (field: Condition): string =>
+  `${MEANINGS[field].next}. To do without, write \`${field}: none\``;
 
 export const endWords = ({ route }: Standing): string =>
   route ? `No step is left to do on the route “${route.title}”.` : 'No step is left to do for your plan.';

@@ -131,6 +131,8 @@ function nextWords(now: Standing): string {
   const { next } = now;
   const unplanned = store.plan ? '' : ' Steps for machines count as soon as you have a plan.';
   if (!next) return `${endWords(now)}${unplanned}`;
+  if (next.lacks)
+    return `The route needs ${next.lacks} in your plan. To do without, write “${next.lacks}: none”.`;
   if (!next.cell) return `The next step, ${next.step}, needs a plan. The Plan page helps you write one.`;
   const { subject, status } = next.cell;
   const state = status === 'todo' ? '' : ` (${STATUS_WORDS[status]})`;

@@ -1,9 +1,13 @@
 /** What the long suites of this directory share: a cluster with a reader's data, and trials that build on each other. */
+
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { execa } from 'execa';
+import { setInPlan } from '../../runner/plan/edit.ts';
+import { loadPlan } from '../../runner/plan/load.ts';
+import { NONE, undecidedIn } from '../../runner/plan/safeguards.ts';
 import type { BookLab, Ended } from '../book/book-lab.ts';
 import { oneTest, untilFailure } from '../book/book-run.ts';
 import { holds } from '../book/trial.ts';
@@ -74,6 +78,9 @@ export class TestCluster {
 
   /** What is wrong, once this command succeeds and nothing has changed, or the time is over. */
   async whenWell(...words: string[]): Promise<string[]> {
+    // Otherwise, the suite's own volumes would make the cluster unhealthy.
+    const { plan } = this.lab.paths;
+    if (undecidedIn(loadPlan(plan)).includes('backup')) setInPlan(plan, ['backup'], NONE);
     for (const end = Date.now() + PATIENCE_MS; ; await sleep(15_000)) {
       const wrong = await this.kfs(...words)
         .then(() => this.changes())

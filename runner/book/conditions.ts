@@ -1,5 +1,6 @@
 /** What each word of a step's attribute `when` asks of the plan, and how to say that. Pure. */
 import type { Plan } from '../plan/plan.ts';
+import { EXAMPLES } from '../plan/safeguards.ts';
 import type { Condition } from './manifest.ts';
 
 interface Meaning {
@@ -9,6 +10,8 @@ interface Meaning {
   /** Follows "is for". */
   cluster: string;
   next: string;
+  /** An example of the plan's lines that meet it. */
+  lines?: string;
 }
 
 /** Of several unmet conditions, a page's progress names the first one in this order. */
@@ -18,48 +21,58 @@ export const MEANINGS: Record<Condition, Meaning> = {
     needs: 'network.devices in the plan',
     cluster: "a cluster that assigns the network's addresses",
     next: 'add `network.devices` to the plan',
+    lines: 'network:\n  devices: 192.168.1.100-192.168.1.199\n',
   },
   gitops: {
     isMet: plan => plan.gitops !== undefined,
     needs: 'gitops in the plan',
     cluster: 'a cluster that deploys from Git',
     next: 'add `gitops` to the plan, or run `kfs lab gitops`',
+    lines:
+      'gitops:\n  repository: ssh://git@nas.example.org/srv/apps.git\n  hostKey: ssh-ed25519 AAAA…\n  namespaces: [feeds]\n',
   },
   metrics: {
     isMet: plan => plan.metrics !== undefined,
     needs: 'metrics in the plan',
     cluster: 'a cluster that keeps metrics and logs',
     next: 'add `metrics` to the plan',
+    lines: 'metrics:\n  days: 30\n',
   },
   operators: {
     isMet: plan => Boolean(plan.operators?.length),
     needs: 'operators in the plan',
     cluster: 'a cluster with CloudNativePG',
     next: 'add `operators: [cloudnative-pg]` to the plan',
+    lines: 'operators: [cloudnative-pg]\n',
   },
   applications: {
     isMet: plan => plan.applications !== undefined,
     needs: 'applications in the plan',
     cluster: 'a cluster with addresses for applications',
     next: 'add `applications` to the plan, or run `kfs lab applications`',
+    lines:
+      'applications:\n  door: 192.168.1.200\n  addresses: 192.168.1.201-192.168.1.219\n  sites: [{ name: hello, namespace: hello }, { name: news, namespace: news }]\n',
   },
   public: {
     isMet: plan => plan.applications?.public !== undefined,
     needs: 'applications.public in the plan',
     cluster: 'a cluster with a public domain',
     next: 'add `applications.public` to the plan, or run `kfs lab acme`',
+    lines: 'applications:\n  public: { domain: home.example.org, provider: cloudflare }\n',
   },
   alerts: {
     isMet: plan => plan.alerts !== undefined,
     needs: 'alerts.server in the plan',
     cluster: 'a cluster that sends alerts',
     next: 'add `alerts.server` to the plan, or run `kfs lab alerts`',
+    lines: EXAMPLES.alerts,
   },
   backup: {
     isMet: plan => plan.backup !== undefined,
     needs: 'backup.target in the plan',
     cluster: 'a cluster with backups',
     next: 'add `backup.target` to the plan, or run `kfs lab backups`',
+    lines: EXAMPLES.backup,
   },
   several: {
     isMet: plan => plan.machines.length > 1,

@@ -170,6 +170,8 @@ export interface Route {
   steps: string[];
   pages: string[];
   allowMs: number;
+  /** It isn't finished until the plan has these fields, if only with `none`. */
+  needs?: Condition[];
   /** What follows the last step, on a page and in a terminal. */
   ending?: { title: string; page: string; anchor: string; command: string };
 }

@@ -9,7 +9,7 @@ import type { Settings } from './schema.ts';
 type Contents = Pick<Manifest, 'parts' | 'chapters' | 'steps'>;
 
 export function routeOf(written: NonNullable<Settings['routes']>[number], book: Contents): Route {
-  const { name, title, about, lab, has, without, lessons, to, ending, allow = '' } = written;
+  const { name, title, about, lab, has, without, lessons, needs, to, ending, allow = '' } = written;
   const end = book.steps.findIndex(({ id }) => id === to) + 1 || undefined;
   // Nobody reads along on a route that the lab runs by itself.
   const isLeftOut = (step: Step) =>
@@ -33,6 +33,7 @@ export function routeOf(written: NonNullable<Settings['routes']>[number], book: 
     steps: steps.map(({ id }) => id),
     pages: pages.map(({ slug }) => slug),
     allowMs,
+    ...(needs && { needs }),
     ...(ending && { ending }),
   };
 }

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { parseDuration } from '../../base/duration.ts';
 import { namesNear } from '../../base/near.ts';
 import { formatPath, type PlanPath } from '../plan/issue.ts';
+import { SAFEGUARDS } from '../plan/safeguards.ts';
 import { placeOf, readSource, type Source } from '../plan/source.ts';
 import type { Finding } from './finding.ts';
 import type { Hooks } from './manifest.ts';
@@ -30,6 +31,8 @@ const route = fields({
   without: names.default([]),
   /** Pages whose lessons are on the route, too. */
   lessons: names.default([]),
+  /** The route isn't finished until the plan has these fields, if only with `none`. */
+  needs: z.array(z.enum(SAFEGUARDS)).optional(),
   /** The last step. */
   to: text.optional(),
   /** What follows the last step: a place on a page, and the command that shows the same in a terminal. */

@@ -69,6 +69,7 @@ export const STEPS = {
     ceph: 'ceph-monitor',
     kubernetes: 'control-kubeconfig',
     volumes: 'storage-provisioner',
+    backups: 'backup-timer',
   },
 };
 

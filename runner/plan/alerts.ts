@@ -47,4 +47,4 @@ export const alerts = z
     error: say('ntfy takes no e-mail address', 'remove `email`, or name a mail server'),
   })
   .optional()
-  .describe('Notifications about failures. Without this field, the steps for alerts have nothing to do.');
+  .describe('Notifications about failures. To do without them, write `alerts: none`.');

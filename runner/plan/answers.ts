@@ -6,6 +6,7 @@ import { mac, normalMac } from './fields.ts';
 import type { PlanPath } from './issue.ts';
 import { ROLES, type Role, SYSTEM_DISK } from './plan.ts';
 import { type GivenMachine, machineFromReport, readReport } from './report.ts';
+import { NONE } from './safeguards.ts';
 import type { WrittenPlan } from './schema.ts';
 
 export type WrittenMachine = WrittenPlan['machines'][number];
@@ -26,6 +27,10 @@ export interface Answers {
   mirrorPort?: number;
   sshUser?: string;
   sshKey?: string;
+  /** A target or a server, or `none`. Empty to decide later. */
+  backup?: string;
+  alerts?: string;
+  alertsEmail?: string;
   machine?: GivenMachine[];
 }
 
@@ -111,7 +116,7 @@ export function missingFlags(answers: Answers): string[] {
 
 /** The plan that the answers make, with a default for whatever has one. Its form and sense are not judged here. */
 export function planFrom(answers: Answers): WrittenPlan {
-  const subnet = answers.subnet ?? '';
+  const { subnet = '', backup, alerts, alertsEmail: email } = answers;
   const machines = (answers.machine ?? []).map(completeMachine);
   const router = answers.router ?? defaultRouter(subnet);
   const workstation = answers.workstation ?? ownAddress(subnet) ?? '';
@@ -126,6 +131,8 @@ export function planFrom(answers: Answers): WrittenPlan {
     api: { name: answers.apiName, address: answers.apiAddress ?? freeAddress(subnet, taken) },
     mirror: { port: answers.mirrorPort ?? 8080 },
     ssh: { user: answers.sshUser ?? 'core', key: answers.sshKey },
+    ...(backup && { backup: backup === NONE ? NONE : { target: backup } }),
+    ...(alerts && { alerts: alerts === NONE ? NONE : { server: alerts, ...(email && { email }) } }),
     machines,
   };
 }
@@ -201,6 +208,9 @@ const FLAGS: Record<string, string> = {
   'mirror.port': '--mirror-port',
   'ssh.user': '--ssh-user',
   'ssh.key': '--ssh-key',
+  backup: '--backup',
+  alerts: '--alerts',
+  'alerts.email': '--alerts-email',
 };
 
 /** The flag by which a field was answered, for messages about a plan that has no lines yet. */

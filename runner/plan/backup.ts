@@ -45,7 +45,7 @@ export const backup = z
       ),
   })
   .optional()
-  .describe('Nightly backups. Without this field, the steps for backups have nothing to do.');
+  .describe('Nightly backups. To do without them, write `backup: none`.');
 
 /** Only a machine with both roles has all the keys that a backup needs. */
 export const backupRule: Rule = ({ backup, machines }) => {

@@ -1,7 +1,9 @@
 /** Writes a new plan as a text that a person learns from: every field with what it is for. */
+
+import { EXAMPLES, type Safeguard } from './safeguards.ts';
 import type { WrittenPlan } from './schema.ts';
 import { VERSIONS } from './versions.ts';
-import { flowText } from './yaml-text.ts';
+import { blockText, flowText } from './yaml-text.ts';
 
 /** The file beside a plan that editors read for completion and messages. */
 export const SCHEMA_FILE = 'cluster.schema.json';
@@ -10,7 +12,15 @@ type WrittenMachine = WrittenPlan['machines'][number];
 
 /** `parsePlan` of the result gives the same plan back, completed. */
 export function composePlan(plan: WrittenPlan): string {
-  return [head(plan), network(plan), ranges(plan), access(plan), versions(plan), machines(plan)].join('\n');
+  return [
+    head(plan),
+    network(plan),
+    ranges(plan),
+    access(plan),
+    versions(plan),
+    safeguards(plan),
+    machines(plan),
+  ].join('\n');
 }
 
 const head = (plan: WrittenPlan): string => `\
@@ -73,6 +83,14 @@ const versions = (plan: WrittenPlan): string => {
 # another version, name it here, such as \`versions: {etcd: ${VERSIONS.etcd}}\`.
 ${lines && `versions:\n${lines}`}`;
 };
+
+const safeguards = ({ backup, alerts }: WrittenPlan): string => `\
+# Where the nightly backups go, and where the cluster reports a failure. The chapters Backups and Alerts explain
+# the choices. To do without one of them, write \`none\` in place of its fields.
+${fieldOrExample('backup', backup)}${fieldOrExample('alerts', alerts)}`;
+
+const fieldOrExample = (name: Safeguard, value: WrittenPlan[Safeguard]): string =>
+  value === undefined ? EXAMPLES[name].replace(/^(?=.)/gm, '# ') : blockText({ [name]: value }, 0, '\n');
 
 const machines = (plan: WrittenPlan): string => `\
 # The machines. The first one starts the cluster alone, so it has all roles:

@@ -8,6 +8,7 @@ import { PlanError, type PlanIssue, type PlanPath } from './issue.ts';
 import { MAX_BYTES, MAX_MACHINES } from './limits.ts';
 import type { Plan } from './plan.ts';
 import type { Draft } from './rule.ts';
+import { withoutDeclined } from './safeguards.ts';
 import { oddBlank, wrongFraming } from './saved.ts';
 import { planSchema, RANGE_DEFAULTS } from './schema.ts';
 import { senseFindings } from './sense.ts';
@@ -99,15 +100,20 @@ function parseSource(source: Source): ParsedPlan {
     const next = 'divide the machines among several clusters';
     return { issues: [{ path, place: placeOf(source, path), what, next }] };
   }
-  const shape = planSchema.safeParse(source.data);
+  const { data, declined } = withoutDeclined(source.data);
+  const shape = planSchema.safeParse(data);
   const broken = shape.error?.issues ?? [];
-  const draft: Draft = shape.data ?? withoutBroken(source.data, brokenPaths(broken));
+  const draft: Draft = shape.data ?? withoutBroken(data, brokenPaths(broken));
   const sense = senseFindings(draft).map(({ path, also, what, next }) => {
     const at = also && valueAt(source.data, path) === undefined ? also : path;
     return { path: at, place: placeOf(source, at), what, next };
   });
   const issues = [...shapeIssues(broken, source), ...sense].sort(byPlace);
-  if (shape.data && issues.length === 0) return { plan: withFullPaths(shape.data, source.file), issues };
+  if (shape.data && issues.length === 0)
+    return {
+      plan: withFullPaths({ ...shape.data, ...(declined.length > 0 && { declined }) }, source.file),
+      issues,
+    };
   return { issues };
 }
 

@@ -2,6 +2,7 @@
  * The plan as the rest of the program sees it, after `load.ts` has read, checked and completed it.
  * The zod schema in `schema.ts` is the source; this file names the parts others use.
  */
+import type { Safeguard } from './safeguards.ts';
 
 /** Roles that a machine of the plan can hold. */
 export const ROLES = ['etcd', 'control', 'storage', 'node'] as const;
@@ -67,6 +68,8 @@ export interface Plan {
   };
   backup?: { target: string; hour: number; deletable?: boolean | undefined } | undefined;
   alerts?: { server: string; email?: string | undefined; hour: number } | undefined;
+  /** The fields that say `none`. */
+  declined?: Safeguard[];
   applications?:
     | {
         door: string;

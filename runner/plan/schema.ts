@@ -25,6 +25,7 @@ import { gitops } from './gitops.ts';
 import { metrics } from './metrics.ts';
 import { operators } from './operators.ts';
 import { CONSOLES, type Plan, ROLES } from './plan.ts';
+import { NONE, SAFEGUARDS, type Safeguard } from './safeguards.ts';
 import { COMPONENTS, type Component, meantVersions, VERSIONS } from './versions.ts';
 
 const reservation = z.strictObject({
@@ -209,7 +210,9 @@ const written = z
   .describe('A cluster for the book Kubernetes From Scratch.');
 
 /** What a person writes. */
-export type WrittenPlan = z.input<typeof written>;
+export type WrittenPlan = Omit<z.input<typeof written>, Safeguard> & {
+  [Name in Safeguard]?: z.input<typeof written>[Name] | typeof NONE;
+};
 
 /** Defaults that depend on other fields. */
 export function complete(plan: z.output<typeof written>) {
@@ -244,7 +247,13 @@ export interface JsonSchema {
 
 /** JSON Schema (draft 2020-12) of the file as written, for editors and for the form of the Plan page. */
 export function planJsonSchema(): JsonSchema {
-  return { title: 'cluster.yaml', ...(z.toJSONSchema(planSchema, { io: 'input' }) as JsonSchema) };
+  const schema = z.toJSONSchema(planSchema, { io: 'input' }) as JsonSchema;
+  for (const name of SAFEGUARDS) {
+    // The keywords for an object's fields don't apply to a text.
+    const { type, ...fields } = schema.properties![name]!;
+    schema.properties![name] = { ...fields, anyOf: [{ type }, { const: NONE }] };
+  }
+  return { title: 'cluster.yaml', ...schema };
 }
 
 /** The part of the schema that describes a field; undefined where there is no such field. */

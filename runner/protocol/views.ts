@@ -2,7 +2,8 @@
  * What the messages carry: the book, the plan and the runs as a page needs them. THIS FILE IS IMPORTED
  * IN BOTH SERVER- AND BROWSER-SIDE CODE: types only.
  */
-import type { Page, Route, Step } from '../book/manifest.ts';
+
+import type { Condition, Page, Route, Step } from '../book/manifest.ts';
 import type { Outcome, RunMode } from '../events.ts';
 
 /** A step without its text: the page has that already. */
@@ -60,6 +61,8 @@ export interface PlanInfo {
   machines: MachineInfo[];
   /** All machines are made of software. */
   lab: boolean;
+  /** The fields that it neither has nor declines with `none`. */
+  undecided?: Condition[];
 }
 /** "Run chapter", "Run to here", "Run what is stale" while it goes on. */
 export interface SeriesInfo {

@@ -1,6 +1,8 @@
 /** The manifest and the plan as the page needs them: without texts, which it has, and without paths. */
+
 import type { Manifest, Step } from '../book/manifest.ts';
 import { ofLab, type Plan } from '../plan/plan.ts';
+import { undecidedIn } from '../plan/safeguards.ts';
 import type { BookInfo, PlanInfo, StepInfo } from '../protocol/messages.ts';
 
 export function bookInfo(manifest: Manifest): BookInfo {
@@ -55,5 +57,5 @@ function stepInfo(step: Step): StepInfo {
 export function planInfo(plan: Plan | null): PlanInfo | null {
   if (!plan) return null;
   const machines = plan.machines.map(({ name, address, roles }) => ({ name, address, roles }));
-  return { name: plan.name, machines, lab: ofLab(plan) };
+  return { name: plan.name, machines, lab: ofLab(plan), undecided: undecidedIn(plan) };
 }

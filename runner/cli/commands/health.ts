@@ -17,8 +17,9 @@ Runs kfs-status on every machine, and queries etcd, Ceph, and the API for the
 details. It changes nothing, and also works while steps are running.
 
 The exit code is 0 if every installed machine responds and passes the tests of
-kfs-status, and 1 otherwise. Warnings don't change it. After Ctrl-C, --watch
-and --record exit with the code for the last state.
+kfs-status, and 1 otherwise. It's also 1 if you have a PVC but no backups,
+unless the plan says backup: none. Warnings don't change it. After Ctrl-C,
+--watch and --record exit with the code for the last state.
 
   kfs health                      show the cluster
   kfs health --watch              then print each change as it happens

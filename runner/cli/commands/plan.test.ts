@@ -220,6 +220,8 @@ const QUESTIONS: [string, string][] = [
   ['n1: roles', '\r'],
   ['Add another machine', '\r'],
   ['A free address for the API', '\r'],
+  ['Where backups go', 'sftp:me@nas.example.org:/backups\r'],
+  ['Where alerts go', 'none\r'],
 ];
 
 test('on a terminal init asks, offers a default for what has one, and writes the plan', {
@@ -239,6 +241,7 @@ test('on a terminal init asks, offers a default for what has one, and writes the
   });
   assert.deepEqual(plan.machines[0].roles, ['etcd', 'control', 'storage', 'node']);
   assert.equal(plan.api.address, '192.0.2.254');
+  assert.deepEqual([plan.backup.target, plan.declined], ['sftp:me@nas.example.org:/backups', ['alerts']]);
 });
 
 test('a wrong answer is told at once and asked again; Ctrl-C writes nothing', {

@@ -9,6 +9,7 @@ import { impactText } from '../../cluster/upgrade/impact.ts';
 import { ChapterCheckpoints } from '../../lab/checkpoints/chapters.ts';
 import { chooseRoute, chosenRoute } from '../../run/chosen-route.ts';
 import type { Runner, Selection, SeriesOptions } from '../../run/runner.ts';
+import { assertDecided } from '../../run/series/unplanned.ts';
 import { type Globals, globals } from '../context.ts';
 import { EXIT } from '../exit.ts';
 import { assertMachines, sortWords, type Words } from '../machine-words.ts';
@@ -154,7 +155,9 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
     await forgetCaughtUp(runner, context.paths);
     // A machine that nobody knew when we began must be in the plan that was written on the way.
     assertMachines({ manifest: runner.manifest(), plan: runner.plan() }, asked.selection.subjects ?? []);
-    if (route?.ending && !context.json && what.length === 0 && !from && !to && !on && !stale)
+    const isWholeRoute = route && what.length === 0 && !from && !to && !on && !stale;
+    if (isWholeRoute) assertDecided(route, runner.plan());
+    if (isWholeRoute && route.ending && !context.json)
       process.stdout.write(`\n${route.ending.title}: ${route.ending.command}\n`);
     return code;
   } finally {

@@ -8,6 +8,7 @@ import { assertKnown, planOrNull } from '../../cluster/open.ts';
 import type { Cell } from '../../events.ts';
 import { isComplete } from '../../events.ts';
 import { ofLab } from '../../plan/plan.ts';
+import { undecidedIn } from '../../plan/safeguards.ts';
 import { exerciseWords, standingOf } from '../../progress.ts';
 import { readCells } from '../../run/cells/read-cells.ts';
 import { chosenRoute } from '../../run/chosen-route.ts';
@@ -58,7 +59,12 @@ export function register(cli: Command): void {
       const route = what.length === 0 ? chosenRoute(manifest, context.paths) : undefined;
       const cells = select(manifest, all, route?.steps ?? what);
       const byStep = Map.groupBy(all, ({ step }) => step);
-      const standing = standingOf(manifest, id => byStep.get(id) ?? [], plan && { lab: ofLab(plan) }, route);
+      const standing = standingOf(
+        manifest,
+        id => byStep.get(id) ?? [],
+        plan && { lab: ofLab(plan), undecided: undecidedIn(plan) },
+        route,
+      );
       const named = new Set(manifest.steps.filter(isNamed(manifest, what)).map(({ chapter }) => chapter));
       standing.chapters = standing.chapters.filter(({ slug }) => named.has(slug));
       if (context.json)

@@ -1,5 +1,12 @@
 /** Where the reader is, for `kfs status`: a line for each chapter, and the next step. */
-import { type ChapterStanding, endWords, type Standing, standingWords, timeWords } from '../../progress.ts';
+import {
+  type ChapterStanding,
+  endWords,
+  lackWords,
+  type Standing,
+  standingWords,
+  timeWords,
+} from '../../progress.ts';
 import { paint } from '../context.ts';
 import { SIGN } from './matrix.ts';
 
@@ -28,9 +35,9 @@ export function nextText(standing: Standing): string {
   const whole = `${route?.title ?? 'The whole book'}: ${standingWords(standing)}.\n`;
   const then = route ? `  → ${route.ending?.command ?? 'kfs health'}, or kfs route\n` : '';
   if (!next) return `${whole}${endWords(standing)}\n${then}`;
-  const { step, cell, title, page } = next;
+  const { step, cell, lacks, title, page } = next;
   const where = cell ? ` on ${cell.subject}${cell.status === 'todo' ? '' : ` (${cell.status})`}` : '';
-  const command = cell ? `kfs run${route ? '' : ` ${page}`}` : 'kfs plan init';
+  const command = cell ? `kfs run${route ? '' : ` ${page}`}` : lacks ? lackWords(lacks) : 'kfs plan init';
   const isUnderWay = cell !== undefined && ['running', 'lost', 'hands'].includes(cell.status);
   return `${whole}Next: ${paint('bold', step)}${where}, in ${title}\n${isUnderWay ? '' : `  → ${command}\n`}`;
 }

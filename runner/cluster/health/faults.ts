@@ -1,16 +1,17 @@
-/** What makes a cluster unhealthy: a machine that doesn't respond, or a test of `kfs-status` that fails. */
+/** What makes a cluster unhealthy: a machine that doesn't respond, a test of `kfs-status` that fails, or data without a backup. */
 import { KfsError } from '../../../base/errors.ts';
 import { cureOfTest } from './cures.ts';
 import type { Finding, MachineHealth } from './model.ts';
 import { PAGES } from './pages.ts';
 import { hasCurrentStatus, isUnplugged, type Seen } from './seen.ts';
 import { ITSELF, OF_CLUSTER } from './status.ts';
+import { unsavedFaults } from './unsaved.ts';
 import { plain } from './words.ts';
 
 /** A fault of the whole cluster is named once, for the first machine that reports it. */
 export function faultsOf(seen: Seen, machines: MachineHealth[]): Finding[] {
   const named = new Set<string>();
-  return machines.flatMap(machine => faultsOfMachine(seen, machine, named));
+  return [...machines.flatMap(machine => faultsOfMachine(seen, machine, named)), ...unsavedFaults(seen)];
 }
 
 /** A machine that is still joining reboots and lacks services, and neither is a fault. */

@@ -9,12 +9,21 @@ import { plain, plainText } from './words.ts';
 
 export const API_LIMIT_MS = 8000;
 
+interface Claim {
+  namespace: string;
+  name: string;
+  /** Its label `kfs/backup`. */
+  backup?: unknown;
+}
+
 export interface Kubernetes {
   nodes: { name: string; ready: boolean; status: string; versions: Record<string, string> }[];
   /** Without those that have ended. `node` is absent while a pod waits for one. */
   pods: (Pod & { node?: string })[];
   /** The nodes whose pods wouldn't fit on the others. Undefined if the answer doesn't tell. */
   irreplaceable: string[] | undefined;
+  /** Only if they were asked for. */
+  claims?: Claim[];
 }
 
 const table = z.object({
@@ -25,17 +34,38 @@ const table = z.object({
         cells: z.array(z.unknown()),
         conditions: z.array(z.object({ type: z.string() })).optional(),
         object: z.looseObject({
-          metadata: z.looseObject({ name: plainText, namespace: plainText.default('') }),
+          metadata: z.looseObject({
+            name: plainText,
+            namespace: plainText.default(''),
+            labels: z.record(z.string(), z.unknown()).optional(),
+          }),
         }),
       }),
     )
     .nullable(),
 });
 
-export async function askKubernetes(machine: Machine, paths: StatePaths, signal: AbortSignal) {
+export async function askKubernetes(
+  machine: Machine,
+  paths: StatePaths,
+  signal: AbortSignal,
+  withClaims = false,
+): Promise<Kubernetes> {
   const list = (kind: string) => getTable(machine, paths, `/api/v1/${kind}?includeObject=Object`, signal);
-  return parseKubernetes(...(await Promise.all([list('nodes'), list('pods')])));
+  const [nodes, pods, claims] = await Promise.all([
+    list('nodes'),
+    list('pods'),
+    withClaims && list('persistentvolumeclaims'),
+  ]);
+  return { ...parseKubernetes(nodes, pods), ...(withClaims && { claims: parseClaims(claims) }) };
 }
+
+export const parseClaims = (claims: unknown): Claim[] =>
+  rowsOf(claims).map(({ namespace, name, object }) => ({
+    namespace,
+    name,
+    backup: object.metadata.labels?.['kfs/backup'],
+  }));
 
 export function parseKubernetes(nodes: unknown, pods: unknown): Kubernetes {
   const [nodeRows, podRows] = [rowsOf(nodes), rowsOf(pods).filter(({ hasEnded }) => !hasEnded)];

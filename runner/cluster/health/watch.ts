@@ -15,6 +15,7 @@ import type { Health } from './model.ts';
 import { hasRested, keepReading, type Reading } from './reading.ts';
 import { isUnplugged, type MachineSeen, type Seen } from './seen.ts';
 import { Timeline } from './timeline.ts';
+import { lacksBackups } from './unsaved.ts';
 import { readWorkstation, type Workstation } from './workstation.ts';
 
 const WORKSTATION_MS = 5000;
@@ -70,7 +71,8 @@ export class ClusterWatch {
     );
     this.#kubernetes = this.#readFromAny(
       () => (this.#workstation.value!.hasKubeconfig ? this.#answering('control') : []),
-      (machine, signal) => askKubernetes(machine, paths, signal),
+      (machine, signal) =>
+        askKubernetes(machine, paths, signal, lacksBackups(cluster.plan(), this.#workstation.value!)),
       { pauseMs: apiPauseMs(cluster.plan().machines.length), limitMs: API_LIMIT_MS },
     );
     this.#watchNewMachines();

@@ -5,10 +5,12 @@ import { test } from 'node:test';
 import { compileBook } from '../../book/compile.ts';
 import { routeNamed } from '../../book/routes.ts';
 import type { Plan } from '../../plan/plan.ts';
+import { undecidedIn } from '../../plan/safeguards.ts';
 import { standingOf } from '../../progress.ts';
 import { CHECKOUT } from '../../state.ts';
 import { testPlan } from '../testing/book.ts';
 import { Simulation } from '../testing/simulation.ts';
+import { assertDecided } from './unplanned.ts';
 
 const manifest = await compileBook(CHECKOUT);
 const routes = manifest.routes!;
@@ -23,7 +25,12 @@ const plan: Plan = {
 
 function standing({ core }: Simulation, name: string) {
   const cells = Map.groupBy(core.cells().all(), ({ step }) => step);
-  return standingOf(manifest, id => cells.get(id) ?? [], { lab: true }, routeNamed(manifest, name));
+  return standingOf(
+    manifest,
+    id => cells.get(id) ?? [],
+    { lab: true, undecided: undecidedIn(core.book.plan!) },
+    routeNamed(manifest, name),
+  );
 }
 
 for (const [index, { name }] of routes.entries())
@@ -57,4 +64,32 @@ test("the lab's route begins with its own time, and not with the time to read it
   const { leftMs } = standing(new Simulation(manifest, plan), 'see-it-work');
   const { allowMs } = routeNamed(manifest, 'see-it-work');
   assert.ok(leftMs <= allowMs && leftMs > 0.9 * allowMs, String(leftMs));
+});
+
+test("a home server isn't finished without backups and alerts, unless the plan says none", async () => {
+  const route = routeNamed(manifest, 'home-server');
+  const bare = { ...plan, backup: undefined, alerts: undefined };
+  const cluster = new Simulation(manifest, bare);
+  await cluster.run({ what: [], route: route.name });
+  const { next } = standing(cluster, route.name);
+  assert.deepEqual([next?.chapter, next?.lacks], ['living-with-it/backups', 'backup']);
+  assert.throws(() => assertDecided(route, bare), { next: /`backup: none`.*^ {2}target: .*^alerts:$/ms });
+
+  const declined: Plan = { ...bare, declined: ['backup', 'alerts'] };
+  assert.equal(standing(cluster.under(declined), route.name).next, null);
+  assert.doesNotThrow(() => assertDecided(route, declined));
+});
+
+test('a chapter whose field is missing fails with the lines to add', async () => {
+  const cluster = new Simulation(manifest, one);
+  const fields = {
+    ...{ backups: 'backup', alerts: 'alerts', applications: 'applications', operators: 'operators' },
+    ...{ gitops: 'gitops', metrics: 'metrics', 'public-certificates': ' {2}public', restoring: 'backup' },
+  };
+  for (const [chapter, field] of Object.entries(fields))
+    await assert.rejects(
+      cluster.run({ what: [`living-with-it/${chapter}`] }),
+      { next: new RegExp(`^${field}:`, 'm') },
+      chapter,
+    );
 });

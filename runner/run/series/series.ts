@@ -13,6 +13,7 @@ import type { Previewed, RunResult, Selection, SeriesOptions } from '../runner.t
 import { Failures } from './failures.ts';
 import { runTurn, sideBySide, type Work } from './schedule.ts';
 import { expand, type Planned } from './selection.ts';
+import { assertPlanned } from './unplanned.ts';
 
 export interface SeriesSettings {
   /** How many subjects of a step at once. */
@@ -34,6 +35,7 @@ export async function runSeries(
   settings: SeriesSettings,
 ): Promise<RunResult[]> {
   const selection = selectionFor(asked, options);
+  if (options.mode !== 'check') assertPlanned(core.book, asked.what);
   assertNoNewVersion(core, asked, options);
   const results: RunResult[] = [];
   const aborted = new Promise<void>(resolve => {
@@ -215,6 +217,7 @@ const wouldRun = (step: Step, subject: string, why: string): RunResult => ({
 /** What `runSeries` would run. */
 export function preview(core: Core, asked: Selection, options?: SeriesOptions): Previewed[] {
   const selection = selectionFor(asked, options);
+  if (options?.mode !== 'check') assertPlanned(core.book, asked.what);
   return expand(core.book, core.cells(), selection).flatMap(planned => {
     const { id, destroys } = planned.step;
     return planned.subjects

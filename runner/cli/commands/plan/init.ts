@@ -65,6 +65,9 @@ export function registerInit(parent: Command): void {
     .option('--mirror-port <port>', "the mirror's port on this computer (default: 8080)", wholeNumber)
     .option('--ssh-user <name>', 'the login user on the machines (default: core)')
     .option('--ssh-key <file>', 'your own private key (default: the book creates one)')
+    .option('--backup <target>', 'where the nightly backups go, or none (default: decide later)')
+    .option('--alerts <server>', 'a topic of ntfy or a mail server, or none (default: decide later)')
+    .option('--alerts-email <address>', 'with a mail server: the address that gets the alerts')
     .option(
       '--machine <keys>',
       'a machine, repeatable (see below)',

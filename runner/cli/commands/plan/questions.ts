@@ -1,6 +1,7 @@
 /** The questions of `kfs plan init`, in the order of the file that it writes. What a flag said is not asked. */
 import { checkbox, confirm, input } from '@inquirer/prompts';
 import { KfsError } from '../../../../base/errors.ts';
+import { alerts } from '../../../plan/alerts.ts';
 import {
   type Answers,
   defaultRoles,
@@ -10,8 +11,10 @@ import {
   ownSubnet,
   type WrittenMachine,
 } from '../../../plan/answers.ts';
+import { backup } from '../../../plan/backup.ts';
 import { address, dataDisk, disk, domainName, host, label, mac, range } from '../../../plan/fields.ts';
 import { ROLES, SYSTEM_DISK } from '../../../plan/plan.ts';
+import { NONE } from '../../../plan/safeguards.ts';
 import { tellsTime } from '../../../plan/time-server.ts';
 
 /** A field of the plan's schema; only what judges a text is used. */
@@ -60,8 +63,24 @@ async function questions(given: Answers): Promise<Answers> {
     address,
     freeAddress(answers.subnet, taken),
   );
+  answers.backup ??= await text(
+    `Where backups go: rest:https://HOST:PORT/NAME or sftp:USER@HOST:/DIRECTORY ${OR_NONE}`,
+    orNone(backup.unwrap().shape.target),
+  );
+  const { server, email } = alerts.unwrap().shape;
+  answers.alerts ??= await text(
+    `Where alerts go: https://HOST/TOPIC for ntfy, or smtps://HOST:465 ${OR_NONE}`,
+    orNone(server),
+  );
+  if (answers.alerts.startsWith('smtp')) answers.alertsEmail ??= await text('Your e-mail address', email);
   return answers;
 }
+
+const OR_NONE = '(`none` to do without, or empty to decide later)';
+
+const orNone = (form: Form): Form => ({
+  safeParse: value => (value === '' || value === NONE ? {} : form.safeParse(value)),
+});
 
 /** Many routers do not tell the time; the machines' certificates want it right. */
 async function timeServers(router: string): Promise<string[]> {

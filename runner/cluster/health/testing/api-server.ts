@@ -19,12 +19,14 @@ export async function startApiServer(paths: StatePaths, plan: Plan): Promise<() 
   const ca = ['kubernetes/ca.crt', 'root/ca.crt'].map(read);
   const options = { cert: read(`${own}.crt`), key: read(`${own}.key`), ca, requestCert: true };
   const server = createServer(options, ({ url, headers }, response) => {
-    const kind = /^\/api\/v1\/(nodes|pods)\?includeObject=Object$/.exec(url ?? '')?.[1];
+    const kind = /^\/api\/v1\/(nodes|pods|persistentvolumeclaims)\?includeObject=Object$/.exec(
+      url ?? '',
+    )?.[1];
     if (!kind || !headers.accept?.includes('as=Table')) response.writeHead(404).end();
     // The real server compresses only large answers.
     else if (kind === 'pods')
       response.writeHead(200, { 'content-encoding': 'gzip' }).end(gzipSync(answer('pods.json')));
-    else response.end(answer('nodes.json'));
+    else response.end(kind === 'nodes' ? answer('nodes.json') : '{ "columnDefinitions": [], "rows": [] }');
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;

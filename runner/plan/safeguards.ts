@@ -1,0 +1,24 @@
+/** Backups and alerts, about which a plan must decide: it names a place for them, or says `none`. Without Node. */
+
+export const SAFEGUARDS = ['backup', 'alerts'] as const;
+export type Safeguard = (typeof SAFEGUARDS)[number];
+
+export const NONE = 'none';
+
+export const EXAMPLES: Record<Safeguard, string> = {
+  backup: 'backup:\n  target: rest:https://attic.example.org:8000/home\n',
+  alerts: 'alerts:\n  server: https://ntfy.example.org/cluster\n',
+};
+
+/** Takes the fields that say `none` out of a plan's data, which then has the form of a plan without them. */
+export function withoutDeclined(written: unknown): { data: unknown; declined: Safeguard[] } {
+  const declined = SAFEGUARDS.filter(name => (written as Record<string, unknown> | null)?.[name] === NONE);
+  if (declined.length === 0) return { data: written, declined };
+  const kept = Object.entries(written as object).filter(([key]) => !declined.some(name => name === key));
+  return { data: Object.fromEntries(kept), declined };
+}
+
+type Decided = { [Name in Safeguard]?: unknown } & { declined?: Safeguard[] };
+
+export const undecidedIn = (plan: Decided): Safeguard[] =>
+  SAFEGUARDS.filter(name => plan[name] === undefined && !plan.declined?.includes(name));

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { linkSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -32,4 +32,18 @@ test('a pipe or a device is never replaced by a file', t => {
   execFileSync('mkfifo', [pipe]);
   assert.throws(() => replaceFile(pipe, 'text'), { code: 'usage' });
   assert.ok(statSync(pipe).isFIFO());
+});
+
+test('a file stays as it was if only a part of the new one fits', t => {
+  const folder = mkdtempSync(join(tmpdir(), 'kfs-replace-'));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'plan');
+  replaceFile(file, 'old', 0o400);
+  const code = `const { replaceFile } = await import(process.argv[1]); replaceFile(process.argv[2], 'x'.repeat(9000));`;
+  const node = [process.execPath, '--eval', code, import.meta.resolve('./replace-file.ts'), file];
+  const { stderr } = spawnSync('prlimit', ['--fsize=4096', ...node], { encoding: 'utf8' });
+  assert.match(stderr, /EFBIG/);
+  assert.deepEqual([readFileSync(file, 'utf8'), readdirSync(folder)], ['old', ['plan']]);
+  replaceFile(file, 'new');
+  assert.deepEqual([readFileSync(file, 'utf8'), statSync(file).mode & 0o777], ['new', 0o400]);
 });

@@ -1,5 +1,14 @@
 /** Replaces a file atomically: after a crash or a power failure, it has the former contents or the new ones. */
-import { closeSync, fsyncSync, mkdirSync, openSync, realpathSync, statSync } from 'node:fs';
+import {
+  chmodSync,
+  closeSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  realpathSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname } from 'node:path';
 import writeFileAtomic from 'write-file-atomic';
 import { KfsError } from './errors.ts';
@@ -15,7 +24,16 @@ export function replaceFile(file: string, contents: string | Buffer, mode?: numb
     throw new KfsError('usage', `${file} is a device or a pipe`, { next: 'name a regular file' });
   const isPrivate = mode !== undefined && (mode & 0o077) === 0;
   mkdirSync(dirname(file), { recursive: true, mode: isPrivate ? 0o700 : 0o777 });
-  writeFileAtomic.sync(file, contents, mode === undefined ? {} : { mode });
+  // The library ignores a short write, which a nearly full disk causes. So it only gets to flush and rename the draft.
+  const fill = (draft: string) => {
+    chmodSync(draft, statSync(draft).mode | 0o200);
+    try {
+      writeFileSync(draft, contents);
+    } catch (error) {
+      throw Object.assign(error as Error, { path: file });
+    }
+  };
+  writeFileAtomic.sync(file, '', { mode, tmpfileCreated: fill });
   flush(dirname(realpathSync(file)));
 }
 

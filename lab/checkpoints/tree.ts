@@ -110,7 +110,12 @@ async function putFile(
   const handle = await open(to, 'wx', mode);
   const next = listed.values();
   const work = async () => {
-    for (const [number, name] of next) await handle.write(await blocks.get(name), 0, null, number * BLOCK);
+    for (const [number, name] of next) {
+      const block = await blocks.get(name);
+      // A nearly full disk takes only a part, and fails at the next write.
+      for (let done = 0; done < block.length; )
+        done += (await handle.write(block, done, block.length - done, number * BLOCK + done)).bytesWritten;
+    }
   };
   try {
     await handle.truncate(size);

@@ -1,5 +1,5 @@
 /** A kubeconfig for programs that know nothing of the book. */
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { stringify } from 'yaml';
 import { KfsError } from '../../base/errors.ts';
@@ -71,6 +71,7 @@ export function createKubeconfig(file: string, text: string): void {
     writeFileSync(file, text, { flag: 'wx', mode: 0o600 });
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
+    if ((cause as NodeJS.ErrnoException).syscall === 'write') rmSync(file);
     if (existsSync(file))
       throw new KfsError('refused', `${file} exists, and has other contents`, {
         next: 'name another file, because this one may have your only login to other clusters. KUBECONFIG can list several, with colons between them',

@@ -6,6 +6,7 @@
 
 import { createHash, type Hash } from 'node:crypto';
 import {
+  appendFileSync,
   closeSync,
   fstatSync,
   ftruncateSync,
@@ -105,7 +106,7 @@ export class TranscriptWriter {
     const header = readTimingText(readFileSync(this.#timingFile, 'utf8')).header;
     ftruncateSync(this.#raw, 0);
     ftruncateSync(this.#timing, 0);
-    guarded(this.#file, () => writeSync(this.#timing, `${JSON.stringify(header)}\n`));
+    guarded(this.#file, () => appendFileSync(this.#timing, `${JSON.stringify(header)}\n`));
     this.#hash = createHash('sha256');
     this.#length = 0;
   }
@@ -117,7 +118,7 @@ export class TranscriptWriter {
 
   #time(type: 'o' | 'r', value: number | string): void {
     const seconds = Math.round(performance.now() - this.#began) / 1000;
-    guarded(this.#file, () => writeSync(this.#timing, `${JSON.stringify([seconds, type, value])}\n`));
+    guarded(this.#file, () => appendFileSync(this.#timing, `${JSON.stringify([seconds, type, value])}\n`));
   }
 
   #hashFile(): number {
@@ -141,10 +142,10 @@ function repairTiming(
   header: TimingHeader,
 ): { header: TimingHeader; bytes: number } {
   const text = readFileSync(file, 'utf8');
-  if (text !== '' && !text.endsWith('\n')) guarded(file, () => writeSync(fd, '\n'));
+  if (text !== '' && !text.endsWith('\n')) guarded(file, () => appendFileSync(fd, '\n'));
   const old = readTimingText(text);
   if (old.header) return { header: old.header, bytes: old.bytes };
-  guarded(file, () => writeSync(fd, `${JSON.stringify(header)}\n`));
+  guarded(file, () => appendFileSync(fd, `${JSON.stringify(header)}\n`));
   return { header, bytes: 0 };
 }
 

@@ -2,18 +2,24 @@
 import { accessSync, constants, existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { KfsError } from '../../../base/errors.ts';
+import { replaceFile } from '../../../base/replace-file.ts';
 
 /** Makes the folder; the file itself comes with its text. */
 export function reportFile(path: string): (text: string) => void {
   const file = resolve(path);
   attempt(file, () => {
     mkdirSync(dirname(file), { recursive: true });
-    accessSync(existsSync(file) ? file : dirname(file), constants.W_OK);
+    if (existsSync(file)) accessSync(file, constants.W_OK);
+    if (!isStream(file)) accessSync(dirname(file), constants.W_OK);
     if (statSync(file, { throwIfNoEntry: false })?.isDirectory())
       throw Object.assign(new Error("it's a directory"), { code: 'EISDIR' });
   });
-  return text => attempt(file, () => writeFileSync(file, text));
+  return text => attempt(file, () => (isStream(file) ? writeFileSync : replaceFile)(file, text));
 }
+
+/** A pipe or a device, or `/dev/stdout`, whatever is behind that. */
+const isStream = (file: string): boolean =>
+  /^\/dev\/(std|fd\/)/.test(file) || statSync(file, { throwIfNoEntry: false })?.isFile() === false;
 
 function attempt(file: string, work: () => void): void {
   try {

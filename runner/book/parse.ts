@@ -110,11 +110,25 @@ export function parseChapter(source: string, file: string): ParsedChapter {
     findings: [],
   };
   try {
+    assertShallow(chapter.lines);
     walk(mdxToMdast(chapter.lines.join('\n'), { features: FEATURES }) as Node, chapter, new Slugger());
   } catch (error) {
     chapter.findings.push(syntaxFinding(error, file));
   }
   return chapter;
+}
+
+const MAX_NESTING = 200;
+
+/** Sätteri's parser for expressions is native code, so its stack overflow would end the process without a word. */
+function assertShallow(lines: string[]): void {
+  let depth = 0;
+  for (const [index, line] of lines.entries())
+    for (const { 1: opens, index: column } of line.matchAll(/([([{])|[)\]}]/g)) {
+      depth = Math.max(0, depth + (opens ? 1 : -1));
+      if (depth > MAX_NESTING)
+        throw new Error(`${index + 1}:${column + 1}: more than ${MAX_NESTING} brackets are open here`);
+    }
 }
 
 function walk(node: Node, chapter: ParsedChapter, slugger: Slugger): void {

@@ -18,6 +18,8 @@ export const formatPath = (path: PlanPath): string =>
     '',
   );
 
+const SHOWN = 50;
+
 /** All that is wrong, in the order of the file. */
 export class PlanError extends KfsError {
   readonly issues: PlanIssue[];
@@ -29,7 +31,7 @@ export class PlanError extends KfsError {
     } else {
       super(
         'plan-invalid',
-        `${file}: ${issues.length} problems in the plan\n${issues.map(formatIssue).join('\n')}`,
+        `${file}: ${issues.length} problems in the plan${issues.length > SHOWN ? `, of which these are the first ${SHOWN}` : ''}\n${issues.slice(0, SHOWN).map(formatIssue).join('\n')}`,
         {
           next: 'correct the file, then check it again with `kfs plan check`',
         },

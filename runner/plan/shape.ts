@@ -15,7 +15,7 @@ const CORRECTED = 20;
 export function shapeIssues(findings: Finding[], source: Source): PlanIssue[] {
   return findings.flatMap((finding, index) => {
     const path = finding.path as PlanPath;
-    if (finding.code === 'unrecognized_keys') return finding.keys.map(key => unknownKey(source, path, key));
+    if (finding.code === 'unrecognized_keys') return unknownKeys(source, path, finding.keys);
     if (finding.code === 'invalid_type') return [wrongType(source, path, finding)];
     const { what, next } = unsay(finding.message);
     const value = valueAt(source.data, path);
@@ -81,6 +81,16 @@ function nameOf(value: unknown): string {
   if (value === null) return 'empty';
   if (Array.isArray(value)) return 'a list';
   return typeof value === 'object' ? 'a group of fields' : `\`${String(value)}\``;
+}
+
+/** A file with so many unknown fields in one place is probably no plan. */
+const MAX_UNKNOWN = 20;
+
+function unknownKeys(source: Source, path: PlanPath, keys: string[]): PlanIssue[] {
+  const issues = keys.slice(0, MAX_UNKNOWN).map(key => unknownKey(source, path, key));
+  const last = issues.at(-1);
+  if (last && keys.length > MAX_UNKNOWN) last.what += `, and ${keys.length - MAX_UNKNOWN} more are unknown`;
+  return issues;
 }
 
 function unknownKey(source: Source, path: PlanPath, key: string): PlanIssue {

@@ -4,13 +4,14 @@ import {
   type Document,
   isAlias,
   isMap,
+  isPair,
   isScalar,
   isSeq,
   LineCounter,
   type Node,
   type Pair,
   parseDocument,
-  type YAMLParseError,
+  YAMLParseError,
   type YAMLWarning,
 } from 'yaml';
 import type { Place } from '../../base/errors.ts';
@@ -31,8 +32,15 @@ export interface Source {
 
 export function readSource(text: string, file: string): Source {
   const lines = new LineCounter();
-  const options = { lineCounter: lines, prettyErrors: false, version: '1.2', merge: true } as const;
+  const options = {
+    lineCounter: lines,
+    prettyErrors: false,
+    version: '1.2',
+    merge: true,
+    uniqueKeys: false,
+  } as const;
   const document = parseDocument(text, options);
+  noteDuplicateKeys(document);
   const source: Source = { file, document, lines, aliases: new Map(), data: undefined, issues: [] };
   const unreadable = wrongCoding(text);
   if (unreadable) {
@@ -46,6 +54,23 @@ export function readSource(text: string, file: string): Source {
     source.issues.push(issueAt(source, { offset: problem.pos[0], ...wordsFor(problem, text) }));
   if (source.issues.length === 0) readData(source);
   return source;
+}
+
+/** The library compares each key with all before it, which takes minutes for a large file that is no plan. */
+function noteDuplicateKeys(document: Document.Parsed): void {
+  const nodes: unknown[] = [document.contents];
+  for (const node of nodes) {
+    if (isPair(node)) nodes.push(node.value);
+    if (isMap(node) || isSeq(node)) for (const item of node.items) nodes.push(item);
+    const seen = new Set<unknown>();
+    for (const { key } of isMap(node) ? node.items : []) {
+      if (!isScalar(key)) continue;
+      const at = startOf(key) ?? 0;
+      if (seen.has(key.value))
+        document.errors.push(new YAMLParseError([at, at + 1], 'DUPLICATE_KEY', 'Map keys must be unique'));
+      seen.add(key.value);
+    }
+  }
 }
 
 /** A value that YAML takes for something else by its first character, such as the `[HOST]:PORT …` of `ssh-keyscan`. */

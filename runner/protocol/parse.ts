@@ -27,23 +27,24 @@ const size = z.strictObject({ columns: z.int().min(1).max(1000), rows: z.int().m
 const words = z.string().max(200);
 const began = z.boolean().optional();
 
-const value: z.ZodType<PlanValue> = z.lazy(() =>
-  z.union([
-    z.string().max(1000),
-    z.number(),
-    z.boolean(),
-    z.array(value).max(500),
-    z.record(z.string().max(100), value),
-  ]),
-);
+/** As deep as the longest path. Without a limit, a small message could overflow the stack. */
+const MAX_DEPTH = 8;
+
+function planValue(depth: number): z.ZodType<PlanValue> {
+  const scalar = z.union([z.string().max(1000), z.number(), z.boolean()]);
+  if (depth === 0) return scalar;
+  const inner = planValue(depth - 1);
+  return z.union([scalar, z.array(inner).max(500), z.record(z.string().max(100), inner)]);
+}
+
 const edits = z
   .array(
     z.strictObject({
       path: z
         .array(z.union([z.string().max(100), z.int().min(0).max(1000)]))
         .min(1)
-        .max(8),
-      value: value.nullable(),
+        .max(MAX_DEPTH),
+      value: planValue(MAX_DEPTH).nullable(),
     }),
   )
   .max(500);

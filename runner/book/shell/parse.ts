@@ -22,22 +22,24 @@ const OPENING = new Map([
 /** Up to one of the closing characters or reserved words, which is left standing; without any, to the end. */
 function readScript(reader: Reader, closes: readonly string[]): Script {
   const pipelines: Pipeline[] = [];
-  let piped = false;
+  let joint: string | undefined;
   for (;;) {
     reader.blanks(true);
     if (reader.done || closes.some(close => isAt(reader, close))) return { pipelines };
     const before = reader.at;
     const operator = readOperator(reader);
-    if (operator) piped = operator === '|' || operator === '|&';
-    else {
-      const command = readCommand(reader);
-      const last = pipelines.at(-1);
-      if (command && piped && last) last.commands.push(command);
-      else if (command) pipelines.push({ commands: [command] });
-      if (command) piped = false;
-    }
+    const command = operator ? null : reader.nested(() => readCommand(reader));
+    if (command) addCommand(pipelines, command, joint);
+    if (operator || command) joint = operator;
     if (reader.at === before) reader.skip(1);
   }
+}
+
+/** `joint` is the operator before the command. */
+function addCommand(pipelines: Pipeline[], command: Command, joint: string | undefined): void {
+  const last = pipelines.at(-1);
+  if (last && (joint === '|' || joint === '|&')) last.commands.push(command);
+  else pipelines.push({ commands: [command], ...((joint === '&&' || joint === '||') && { after: joint }) });
 }
 
 function readOperator(reader: Reader): string | undefined {
@@ -162,7 +164,7 @@ function readFunction(reader: Reader, command: Command): void {
   reader.skip(1);
   reader.until(')');
   reader.blanks(true);
-  const body = readCommand(reader);
+  const body = reader.nested(() => readCommand(reader));
   command.body = { pipelines: body ? [{ commands: [body] }] : [] };
 }
 

@@ -12,9 +12,12 @@ interface Pending {
 /** Reads a script up to one of the closing characters or reserved words; without any, to the end. */
 export type ReadScript = (reader: Reader, closes: readonly string[]) => Script;
 
+const MAX_DEPTH = 200;
+
 export class Reader {
   readonly text: string;
   at = 0;
+  #depth = 0;
   /** Here-documents whose bodies begin after the next newline. */
   readonly #pending: Pending[] = [];
   readonly #readScript: ReadScript;
@@ -29,7 +32,16 @@ export class Reader {
   piece(text: string, at: number): Reader {
     const reader = new Reader(' '.repeat(at) + text, this.#readScript);
     reader.at = at;
+    reader.#depth = this.#depth;
     return reader;
+  }
+
+  /** Reads something that may contain its own kind. Too deep for the stack, it gives up the rest of the text. */
+  nested<T>(read: () => T): T {
+    if (++this.#depth > MAX_DEPTH) this.at = this.text.length;
+    const result = read();
+    this.#depth--;
+    return result;
   }
 
   get done(): boolean {

@@ -10,6 +10,8 @@ export interface Script {
 
 export interface Pipeline {
   commands: Command[];
+  /** The operator that joins it to the pipeline before it. */
+  after?: '&&' | '||';
 }
 
 export interface Command {

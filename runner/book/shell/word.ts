@@ -20,7 +20,8 @@ export function readWord(reader: Reader): Word {
       reader.skip(2);
       parts.substitutions.push(reader.script(')'));
       parts.value = reader.text.slice(at, reader.at);
-    } else if (c === '(' && /^[A-Za-z_]\w*\+?=$/.test(parts.value)) readArray(reader, parts);
+    } else if (c === '(' && /^[A-Za-z_]\w*\+?=$/.test(parts.value))
+      reader.nested(() => readArray(reader, parts));
     else if (ENDS.test(c)) break;
     else readPiece(reader, parts);
   }
@@ -95,7 +96,7 @@ function readExpansion(reader: Reader, parts: Parts): void {
     parts.substitutions.push(reader.script(')'));
   } else if (reader.startsWith('${')) {
     reader.skip(2);
-    readBraces(reader, parts);
+    reader.nested(() => readBraces(reader, parts));
   } else reader.skip(1);
   parts.value += reader.text.slice(at, reader.at);
 }

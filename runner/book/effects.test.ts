@@ -125,3 +125,17 @@ test('any text comes to an end', () => {
   ];
   for (const text of mixtures(pieces, 1000, 12)) effectsOf(text, 'n1', VARIABLES);
 });
+
+test('a write is certain only if no condition or early exit can skip it', () => {
+  const text = `test -e /x || sudo touch /etc/a
+test -e /x && { echo | sudo tee /etc/b; }
+sudo touch /etc/c || true
+test -e /x || exit 1
+once() { test ! -e /x || return; sudo touch /etc/d; }
+once
+sudo touch /etc/e
+if test -e /x; then exit 0; fi
+sudo touch /etc/f`;
+  const certain = brief(text).filter(line => !line.startsWith('n1?'));
+  assert.deepEqual([brief(text).length, certain], [6, ['n1 write /etc/e']]);
+});

@@ -42,14 +42,30 @@ function inNewShell(
     directory: (outer.host === 'workstation' && variables.KFS_HOME) || '/home',
     downloads: new Map<string, string>(),
   };
-  visitScript(parseShell(text), { ...outer, text, variables, args: [], shell, functions: new Map() });
+  const script = parseShell(text);
+  // A final `a && b` gives the shell its status, so both have succeeded if the shell has.
+  const last = script.pipelines.slice(script.pipelines.findLastIndex(({ after }) => !after) + 1);
+  if (last.every(({ after }) => after === '&&')) for (const pipeline of last) delete pipeline.after;
+  visitScript(script, { ...outer, text, variables, args: [], shell, functions: new Map() });
 }
 
 function visitScript(script: Script, context: Context): void {
-  for (const { commands } of script.pipelines) {
+  let isReached = context.always;
+  for (const [index, { commands, after }] of script.pipelines.entries()) {
+    // In a list with && or ||, a command may be skipped, or may fail without ending the script.
+    const conditional = after ?? script.pipelines[index + 1]?.after;
     let { input } = context;
-    for (const command of commands) input = visit(command, { ...context, input });
+    for (const command of commands)
+      input = visit(command, { ...context, input, always: isReached && !conditional });
+    isReached &&= !commands.some(mayLeave);
   }
+}
+
+/** Whether it may end its script or function early, and without a failure. */
+function mayLeave({ words, body, subshell }: Command): boolean {
+  if (!body) return /^(exit|return)( 0)?$/.test(words.map(({ value }) => value).join(' '));
+  const isFunction = words.length === 1;
+  return !subshell && !isFunction && body.pipelines.some(({ commands }) => commands.some(mayLeave));
 }
 
 /** Returns what the command prints, if that's known. */

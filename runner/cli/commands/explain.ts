@@ -5,7 +5,7 @@ import { namesNear } from '../../../base/near.ts';
 import { compileBook } from '../../book/compile.ts';
 import { explainMachine } from '../../cluster/explain/explain.ts';
 import { printable } from '../../cluster/explain/model/details.ts';
-import { itemsNamed } from '../../cluster/explain/model/find.ts';
+import { itemsNamed, PORT } from '../../cluster/explain/model/find.ts';
 import {
   type ExplainedMachine,
   findingsOf,
@@ -77,7 +77,7 @@ function select(
 }
 
 function notFound({ machine, items }: ExplainedMachine, asked: string): KfsError {
-  const isPort = /^:\d/.test(asked);
+  const isPort = asked.includes(':') && PORT.test(asked);
   const what = asked.startsWith('/')
     ? 'file'
     : isPort

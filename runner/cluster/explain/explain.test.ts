@@ -78,7 +78,18 @@ test('what the steps have built has a reason, a reader, and only public contents
   assert.doesNotMatch(sent, /hunter2|drawn|The shop/);
 
   const named = (typed: string) => itemsNamed(explained, typed).map(({ name }) => name);
-  for (const typed of [':8000', '8000', 'n1:8000', '8000/TCP']) assert.deepEqual(named(typed), [':8000/tcp']);
+  for (const typed of [
+    ':8000',
+    '8000',
+    'n1:8000',
+    '8000/TCP',
+    '*:8000',
+    '[::]:8000',
+    ':::8000',
+    '127.0.0.53%lo:8000',
+    'n-1.lan:8000',
+  ])
+    assert.deepEqual(named(typed), [':8000/tcp']);
   assert.deepEqual(['shop', '50', 'sshd', 'a.crt', ':800'].flatMap(named), [
     'shop.service',
     'shop[50]',

@@ -1,9 +1,12 @@
 /** From what a reader types to the items that it means. */
 import type { ExplainedMachine, Item } from './model.ts';
 
+/** A port as `ss` and the book print it: `22`, `:22`, `*:22`, `[::]:22`, `127.0.0.53%lo:53`, or `:::22`, with `/udp` or without. */
+export const PORT = /^(?:[\w.*:%[\]-]*:)?(\d+)(?:\/(tcp|udp))?$/i;
+
 /** A path, `:port`, a unit, a process by name or id, or a file's base name: the first of these that fits. */
 export function itemsNamed({ items }: ExplainedMachine, typed: string): Item[] {
-  const [, number, protocol = ''] = /^(?:[\w.]*:|\[.*\]:)?(\d+)(?:\/(tcp|udp))?$/i.exec(typed) ?? [];
+  const [, number, protocol = ''] = PORT.exec(typed) ?? [];
   const tests: ((item: Item) => boolean)[] = [
     ({ name }) => name === typed,
     ({ kind, name }) => kind === 'process' && name.endsWith(`[${typed}]`) && !isPort(items, typed),

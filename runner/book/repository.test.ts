@@ -21,8 +21,19 @@ test('an address that readers can’t use, or that has a password, is a mistake 
     'git@example.org:a/b.git',
     'https://a:secret@example.org/a/b',
     'https://example.org/a b',
+    'https://github.com/ada/book/tree/next',
+    'https://github.com/ada/book/issues',
+    'https://github.com/ada/book#readme',
+    'https://github.com/ada',
+    'https://gitlab.example.org/a/b/book/-/tree/next',
+    'https://git.example.org/ada/book/src/branch/next',
   ]) {
     const { findings } = outlineFromYaml(`title: T\nrepository: ${address}\n`, 'book.yaml', []);
     assert.partialDeepStrictEqual(findings, [{ place: { file: 'book.yaml', line: 2 } }], address);
   }
+});
+
+test("a forge's usual addresses aren't taken for pages", () => {
+  for (const path of ['ada/book', 'ada/book/', 'ada/book.git#fix/tree/x', 'ada/tree', 'ada/book/#next'])
+    assert.ok(repositoryOf(`https://github.com/${path}`), path);
 });

@@ -13,10 +13,17 @@ export interface Repository {
 const FORM =
   /^(https:\/\/([a-z0-9.-]+)(?::\d+)?(?:\/[\w.~-]+)*?\/(\w[\w.-]*?))(?:\.git)?\/?(?:#(\w[\w./-]*))?$/i;
 
+/**
+ * What a browser's address bar shows inside a repository. It can't be converted: in `tree/a/b`, the branch is `a` or `a/b`.
+ * Only GitLab has groups within groups, and it marks its pages with `/-/`.
+ */
+const PAGE =
+  /^https:\/\/(?:(?:www\.)?(?:github\.com|codeberg\.org)(?:(?:\/[^/#]+){2}\/[^#]|\/[^/#]+\/?(?:#|$))|[^/]+(?:\/[^/#]+){2,}\/(?:-|tree|blob|commit|src\/(?:branch|tag|commit))\/[^#])|#readme(?:-ov-file)?$/i;
+
 /** `https://HOST/OWNER/NAME`, followed by `#BRANCH` unless the branch is `main`. Undefined for anything else. */
 export function repositoryOf(setting: unknown): Repository | undefined {
   const [, url, host = '', folder, branch] = FORM.exec(String(setting)) ?? [];
-  if (!url || !folder) return undefined;
+  if (!url || !folder || PAGE.test(String(setting))) return undefined;
   return {
     clone: `git clone ${branch ? `--branch ${branch} ` : ''}${url}.git`,
     folder,

@@ -55,7 +55,7 @@ const bookSchema = fields({
     .optional(),
   releases: text.optional(),
   /** Where the book is published, for the picture in shared links. */
-  site: text.regex(/^https:\/\/[^\s@?#]+$/, 'a public address: https://HOST/PATH').optional(),
+  site: text.regex(/^https:\/\/[^\s@?#]+(?<!\.html?)$/, 'a public address: https://HOST/PATH').optional(),
   hooks: fields({
     ...{ config: text, remove: text, examples: text, rebuild: text },
     ...{ seal: text, rekey: text, volumes: text, reserves: text },

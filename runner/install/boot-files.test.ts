@@ -15,6 +15,7 @@ test('the initial RAM disk is that of the image with our CA behind it, and what 
   writeFileSync(at('initrd'), 'image!');
   writeFileSync(at('ca.crt'), 'CA');
   const options = { image: folder, ca: at('ca.crt'), url: 'https://10.77.0.2:8443', out: at('out') };
+  await assert.rejects(makeBootFiles({ ...options, out: folder }), /vmlinuz that kfs didn't write/);
   assert.ok(!(await areMade(options)));
   await makeBootFiles(options);
   assert.ok(await areMade(options));

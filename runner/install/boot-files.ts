@@ -4,6 +4,7 @@
  * a second, small archive behind the first, which the kernel unpacks over it. Nothing in the folder is secret.
  */
 import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { appendFile, copyFile, mkdir, readFile, rename, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
@@ -41,6 +42,7 @@ export const BOOT_PARTS = ['vmlinuz', 'initrd'] as const;
 export async function makeBootFiles(options: BootFilesOptions): Promise<void> {
   const { image, url, out } = options;
   const added = await addedArchive(options);
+  refuseForeign(out);
   await mkdir(out, { recursive: true, mode: 0o700 });
   const boot = { install: { kernel: 'vmlinuz', initrd: 'initrd', args: installArguments(url) } };
   for (const name of BOOT_PARTS) await copyFile(join(image, name), join(out, `.${name}.draft`));
@@ -50,6 +52,16 @@ export async function makeBootFiles(options: BootFilesOptions): Promise<void> {
   await writeFile(join(out, '.made.draft'), await idOf(options, added));
   for (const name of [...BOOT_PARTS, 'boot.json', 'made'])
     await rename(join(out, `.${name}.draft`), join(out, name));
+}
+
+/** Such as /boot, or the directory of another PXE server. */
+function refuseForeign(out: string): void {
+  const find = (names: readonly string[]) => names.find(name => existsSync(join(out, name)));
+  const foreign = find(BOOT_PARTS);
+  if (!foreign || find(['boot.json', '.boot.json.draft'])) return;
+  throw new KfsError('refused', `${out} contains a ${foreign} that kfs didn't write`, {
+    next: 'name another directory with --out',
+  });
 }
 
 /** What the kernel unpacks over the image's initial RAM disk. */

@@ -1,11 +1,11 @@
 /** Builds the pages of a book with Astro. */
-import { existsSync } from 'node:fs';
-import { cp, mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
+import { mkdir, mkdtemp, rm } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
 import { withLock } from '../../base/lock.ts';
 import { CHECKOUT } from '../state.ts';
 import type { Downloads } from './downloads.ts';
+import { placeSite, refuseForeign } from './site-folder.ts';
 
 export interface BuildOptions {
   /** Folder that holds `content/docs`, or the docs folder itself. */
@@ -16,7 +16,7 @@ export interface BuildOptions {
   site?: string | undefined;
   /** In place of `repository` in book.yaml. */
   repository?: string | undefined;
-  /** Folder to write; replaced in one move when the build has succeeded. */
+  /** Folder to write, once the build has succeeded. Only the files of an earlier build are replaced. */
   out: string;
   /** Called with what Astro prints, as it prints it; default: nowhere. */
   log?: (text: string) => void;
@@ -34,29 +34,23 @@ const ASTRO = join(CHECKOUT, 'node_modules', 'astro', 'bin', 'astro.mjs');
 const CACHE = join(CHECKOUT, 'node_modules', '.cache', 'kfs-site');
 
 /**
- * Builds aside and swaps, so that a server on `out` never sees half a site. Aside is inside the checkout, wherever
+ * Builds aside, so that a failed build leaves the site on `out` as it was. Aside is inside the checkout, wherever
  * `out` is: what Astro runs while it renders the pages finds its packages from there. Each build has a folder and a
  * cache of its own there.
  */
 export async function buildSite(options: BuildOptions): Promise<void> {
   const out = resolve(options.out);
-  await refuseForeign(out);
+  refuseForeign(out);
   const { compileBook } = await import('../book/compile.ts');
   await compileBook(options.book); // what is wrong with the book is said in its own words, and before Astro starts
   await mkdir(CACHE, { recursive: true });
   const aside = await mkdtemp(join(CACHE, 'build-'));
-  const [fresh, old] = [`${out}.new-${process.pid}`, `${out}.old-${process.pid}`];
   try {
-    const build = () => runAstro({ ...options, out: join(aside, 'site') }, join(aside, 'cache'));
-    await withAstroLock(build, options.signal);
-    await mkdir(dirname(out), { recursive: true });
-    await cp(join(aside, 'site'), fresh, { recursive: true });
-    for (const [name, file] of Object.entries(options.files ?? {}))
-      await cp(file, join(fresh, name), { dereference: true });
-    if (existsSync(out)) await rename(out, old);
-    await rename(fresh, out);
+    const site = join(aside, 'site');
+    await withAstroLock(() => runAstro({ ...options, out: site }, join(aside, 'cache')), options.signal);
+    await placeSite(site, options.files ?? {}, out);
   } finally {
-    for (const folder of [aside, fresh, old]) await rm(folder, { recursive: true, force: true });
+    await rm(aside, { recursive: true, force: true });
   }
 }
 
@@ -64,15 +58,6 @@ export async function buildSite(options: BuildOptions): Promise<void> {
 export async function withAstroLock<T>(work: () => Promise<T>, signal?: AbortSignal): Promise<T> {
   await mkdir(CACHE, { recursive: true });
   return withLock(join(CACHE, 'build.lock'), work, Number.POSITIVE_INFINITY, signal);
-}
-
-/** `out` is replaced as a whole: refuse a folder that no build has made. */
-async function refuseForeign(out: string): Promise<void> {
-  if (!existsSync(out) || existsSync(join(out, '_astro'))) return;
-  if ((await readdir(out)).length === 0) return;
-  throw new KfsError('refused', `${out} exists and is not a built site; the build would replace it`, {
-    next: 'Name another folder with --out, or remove this one.',
-  });
 }
 
 async function runAstro(

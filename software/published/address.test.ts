@@ -104,4 +104,8 @@ test("the reader's address goes before the book's, and that before the origin", 
   ]);
   for (const wrong of ['nas:8000', '/srv/book', 'https://me:secret@nas/', 'https://nas/?a'])
     assert.throws(() => named(wrong), { message: "KFS_RELEASES isn't the address of a directory" });
+  assert.deepEqual(
+    named('https://example.org/a/b/releases/tag/1'),
+    named('https://example.org/a/b/releases/download/1'),
+  );
 });

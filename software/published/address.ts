@@ -51,7 +51,8 @@ function release(checkout: string, remote: string | undefined, isOwn: boolean): 
 
 function directory(text: string, source: string): Publisher[] {
   if (text.toLowerCase() === 'none') return [];
-  const url = URL.parse(text);
+  // A release's page, as the browser shows it, has its files in the directory beside it.
+  const url = URL.parse(text.replace('/releases/tag/', '/releases/download/'));
   if (url && /^https?:$/.test(url.protocol) && url.href === url.origin + url.pathname)
     return [{ address: url.href.replace(/\/+$/, ''), isTrusted: false }];
   // The value isn't repeated, because it may contain a password.

@@ -3,7 +3,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
+import { Command } from 'commander';
 import { buildSite } from '../../publish/build-site.ts';
+import { register } from './build.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kfs-build-'));
 after(() => rmSync(folder, { recursive: true, force: true }));
@@ -70,4 +72,24 @@ test('a chapter that does not compile leaves the site that was there', async () 
     message: /01-chapter\.mdx:5:16: .*unknown role/,
   });
   assert.match(html(out), /It works\./);
+});
+
+test('--base takes only a path, and --site only the address of a directory', () => {
+  const parse = (...args: string[]) => {
+    const cli = new Command().exitOverride().configureOutput({ writeErr: () => {} });
+    register(cli);
+    cli.commands[0]?.parseOptions(args);
+  };
+  for (const base of ['', '/', 'book', '/~ada/book-1.1/']) parse('--base', base);
+  for (const base of [
+    'https://example.org/book/',
+    'example.org/book',
+    '//example.org',
+    './book',
+    '/a/../b',
+    '/a#b',
+  ])
+    assert.throws(() => parse('--base', base), /--site/, base);
+  parse('--site', 'https://example.org');
+  assert.throws(() => parse('--site', 'https://example.org/book/index.html'), /directory/);
 });

@@ -25,7 +25,7 @@ export function register(cli: Command): void {
     .command('build')
     .summary('write the book as a static site or a PDF')
     .description('write the book as a static site, which any file server can serve, or as a PDF')
-    .option('--base <path>', 'path under which the site will be served, for example /book/', '/')
+    .option('--base <path>', 'path under which the site will be served, for example /book/', sitePath, '/')
     .addOption(
       new Option('--site <url>', "the site's full address, whose path replaces --base")
         .argParser(siteAddress)
@@ -38,7 +38,7 @@ export function register(cli: Command): void {
     )
     .option(
       '--out <folder>',
-      'folder for the site; replaces a site that is already there',
+      'folder for the site; replaces only the files of an earlier build',
       INSTALLED ? resolve('dist') : join(CHECKOUT, 'dist'),
     )
     .option(
@@ -66,15 +66,25 @@ export function register(cli: Command): void {
     });
 }
 
+/** The directories of a URL. A name with a dot before the first slash is a host, and one with .html at the end is a page. */
+const PATH = /^(?!\/\/|[^/]*\.|.*\/\.\.?(?:\/|$)|.*\.html?$)[^\s:?#\\"'<>]*$/;
+
+function sitePath(text: string): string {
+  if (PATH.test(text)) return text;
+  throw new InvalidArgumentError(
+    'Write only the path, such as /book/, or give the full address with --site.',
+  );
+}
+
 function siteAddress(text: string): string {
-  if (/^https?:\/\/[^\s@?#]+$/.test(text) && URL.canParse(text)) return text;
-  throw new InvalidArgumentError('Write a public address: https://HOST/PATH.');
+  if (/^https?:\/\/[^\s@?#]+$/.test(text) && PATH.test(URL.parse(text)?.pathname ?? ':')) return text;
+  throw new InvalidArgumentError("Write the public address of the site's directory: https://HOST/PATH/.");
 }
 
 function cloneAddress(text: string): string {
   if (repositoryOf(text)) return text;
   throw new InvalidArgumentError(
-    'Write a public address: https://HOST/OWNER/NAME, with #BRANCH unless that is main.',
+    'Write the public address of the repository itself: https://HOST/OWNER/NAME, with #BRANCH unless that is main.',
   );
 }
 

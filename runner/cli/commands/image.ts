@@ -16,6 +16,7 @@ import {
 } from '../../../software/os-image/stick.ts';
 import { planOnDisk } from '../../cluster/open.ts';
 import { jobOf } from '../../install/machines.ts';
+import { stickTarget } from '../../install/stick-target.ts';
 import { loadPlan } from '../../plan/load.ts';
 import { ofLab } from '../../plan/plan.ts';
 import { type Globals, globals } from '../context.ts';
@@ -95,14 +96,13 @@ function registerStick(image: Command): void {
     .action(async (flags: { configs: string; out: string }, command: Command) => {
       const context = globals(command);
       const machines = machinesOf(context, flags.configs);
+      const out = await stickTarget(flags.out);
       const image = await madeImage();
       if (!hasImage(isForLab(context)))
         throw new KfsError('image-failed', 'the image was fetched, so it is only for the lab', {
           next: 'kfs image build',
         });
-      await interruptible(signal =>
-        makeStick({ image, machines, out: flags.out, report: progressLine(), signal }),
-      );
+      await interruptible(signal => makeStick({ image, machines, out, report: progressLine(), signal }));
       printResult(context, { out: flags.out, machines: machines.map(({ name }) => name) });
     });
   image
@@ -127,9 +127,9 @@ function registerReportStick(image: Command): void {
     .description('create an image file of the USB stick that writes a hardware report (needs no plan)')
     .requiredOption('--out <file>', 'the file to write')
     .action(async ({ out }: { out: string }, command: Command) => {
-      const report = progressLine();
+      const [target, report] = [await stickTarget(out), progressLine()];
       await interruptible(async signal =>
-        makeReportStick({ image: await ensureImage({ report, signal }), out, report, signal }),
+        makeReportStick({ image: await ensureImage({ report, signal }), out: target, report, signal }),
       );
       printResult(
         globals(command),

@@ -23,4 +23,5 @@ test("scripts of an earlier plan are renamed or reported, and a person's own fil
   const { outdated } = writeScripts(dir, ['a'], scriptsFor('n1'));
   assert.deepEqual(readdirSync(join(dir, 'a')).sort(), ['copy.sh', 'n1.sh', 'n2.sh.outdated', 'own.sh']);
   assert.deepEqual(outdated, [join(dir, 'b/n2.sh')]);
+  assert.throws(() => writeScripts(dir, ['a'], scriptsFor('own')), /isn't an exported script/);
 });

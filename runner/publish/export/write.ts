@@ -1,6 +1,7 @@
 /** Writes exported scripts into a directory that may hold those of an earlier plan or book. */
-import { globSync, readFileSync, renameSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, renameSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { KfsError } from '../../../base/errors.ts';
 import { replaceFile } from '../../../base/replace-file.ts';
 
 export interface Exported {
@@ -35,11 +36,20 @@ export function writeScripts(
     }
     for (const [host, script] of isWanted ? scripts : []) {
       const file = join(out, folder, `${host}.sh`);
+      refuseForeign(file);
       replaceFile(file, script, 0o755 & ~process.umask());
       result.files.push(file);
     }
   }
   return result;
+}
+
+function refuseForeign(file: string): void {
+  const text = existsSync(file) ? readFileSync(file, 'utf8') : '';
+  if (text === '' || text.includes('`kfs export`')) return;
+  throw new KfsError('refused', `${file} exists, and isn't an exported script`, {
+    next: 'move it away, or name another directory with --out',
+  });
 }
 
 /** Undefined for a file that `kfs export` didn't write under this name, or that can't be read. */

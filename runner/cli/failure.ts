@@ -1,4 +1,6 @@
 /** How a command that has thrown ends: what it prints, for a person or as JSON, and its exit code. */
+import { accessSync, constants, existsSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { getSystemErrorMap } from 'node:util';
 import { CommanderError } from 'commander';
 import { type ErrorCode, formatError, KfsError } from '../../base/errors.ts';
@@ -20,7 +22,7 @@ export function failureOf(thrown: unknown, json: boolean): Failure {
     const next = 'add --help to see the commands and options';
     return { stdout: asJson({ code: 'usage', message, next }), stderr: '', exitCode: EXIT.usage };
   }
-  const error = fromSystem(thrown) ?? thrown;
+  const error = fromSystem(behindMkdir(thrown)) ?? thrown;
   const [stderr, exitCode] = [`kfs: ${formatError(error)}\n`, exitCodeOf(error)];
   if (!(error instanceof KfsError))
     return { stdout: asJson({ code: 'internal', message: String(error) }), stderr, exitCode };
@@ -55,6 +57,20 @@ type SystemError = NodeJS.ErrnoException & {
   hostname?: string;
   port?: number;
 };
+
+/** Node's recursive mkdir reports a missing file where the file system is read-only. */
+function behindMkdir(thrown: unknown): unknown {
+  const { code, syscall, path } = (thrown ?? {}) as SystemError;
+  if (code !== 'ENOENT' || syscall !== 'mkdir' || !path) return thrown;
+  let parent = resolve(path);
+  while (!existsSync(parent)) parent = dirname(parent);
+  try {
+    accessSync(parent, constants.W_OK);
+    return thrown;
+  } catch (error) {
+    return error;
+  }
+}
 
 function fromSystem(cause: unknown): KfsError | undefined {
   if (!(cause instanceof Error)) return undefined;

@@ -174,10 +174,31 @@ for (const [what, spoil] of [
     journal.close();
     const spoiled = spoil(readFileSync(paths.journal));
     writeFileSync(paths.journal, spoiled);
-    assert.throws(() => openJournal(paths), has('state-broken', /damaged.*recover|damaged.*move/s));
+    assert.throws(() => openJournal(paths), has('state-broken', /damaged.*move/s));
     assert.deepEqual(readFileSync(paths.journal), spoiled);
   });
 }
+
+test('a journal that was cut short or emptied is damaged for readers, too', t => {
+  const paths = stateDir(t);
+  const journal = open(t, paths);
+  for (let index = 0; index < 20; index++) journal.append(big(`run-${index}`));
+  journal.close();
+  writeFileSync(join(paths.transcripts, 'run-0.raw'), '');
+  const whole = readFileSync(paths.journal);
+  for (const length of [whole.length - 3500, 0]) {
+    writeFileSync(paths.journal, whole.subarray(0, length));
+    for (const opening of [readJournal, openJournal])
+      assert.throws(
+        () => {
+          const view = opening(paths);
+          using _ = { [Symbol.dispose]: view.close };
+          view.events();
+        },
+        has('state-broken', /damaged.*move/s),
+      );
+  }
+});
 
 test('a state directory that is a file is refused with what to do', t => {
   const paths = stateDir(t);
@@ -265,4 +286,19 @@ test('a disk that is full from the start is said too', { skip: cannotMount }, t 
     `,
   );
   assert.equal(said, 'disk-full\n');
+});
+
+test('a journal on a full disk can still be read', { skip: cannotMount }, t => {
+  const said = onOwnFileSystem(
+    t,
+    '600k',
+    `
+    const journal = openJournal(paths);
+    journal.append(event(1));
+    journal.close();
+    try { writeFileSync(process.argv[2] + '/ballast', Buffer.alloc(600 * 1024)); } catch {}
+    for (const _ of [1, 2]) console.log([...readJournal(paths).events()].length);
+    `,
+  );
+  assert.equal(said, '1\n1\n');
 });

@@ -7,7 +7,7 @@
  * `run.finished` before anyone is told of it; each brings all that came before it to the disk too. What lies
  * between the two can be asked of the host again. A flush takes milliseconds; two of them are what a run pays.
  */
-import { mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import type { JournalEvent } from '../events.ts';
@@ -48,6 +48,7 @@ export function openJournal(paths: StatePaths): Journal {
     mkdirSync(paths.transcripts, { recursive: true, mode: 0o700 });
     const owner = takeOwnership(file);
     try {
+      assertNotEmptied(paths);
       const db = openDatabase(file);
       return writer(db, file, () => {
         if (db.isOpen) db.close();
@@ -58,6 +59,13 @@ export function openJournal(paths: StatePaths): Journal {
       throw error;
     }
   });
+}
+
+/** SQLite takes an empty file for a new database, and deletes its log. The transcripts show that it had runs. */
+export function assertNotEmptied({ journal, transcripts }: StatePaths): void {
+  const size = statSync(journal, { throwIfNoEntry: false })?.size;
+  if (size !== undefined && size <= 1 && existsSync(transcripts) && readdirSync(transcripts).length > 0)
+    throw damaged(journal, "it's empty, although steps have run");
 }
 
 function openDatabase(file: string): DatabaseSync {
@@ -101,13 +109,15 @@ export function view(db: DatabaseSync, file: string, close: () => void): Journal
   const textOf = db.prepare('SELECT body FROM texts WHERE digest = ?');
   return {
     events: (since = 0) =>
-      guarded(file, () => after.all(since) as { seq: number; body: string }[]).map(row => ({
-        seq: row.seq,
-        event: JSON.parse(row.body) as JournalEvent,
-      })),
+      guarded(file, () =>
+        (after.all(since) as { seq: number; body: string }[]).map(row => ({
+          seq: row.seq,
+          event: JSON.parse(row.body) as JournalEvent,
+        })),
+      ),
     text(digest) {
       const row = guarded(file, () => textOf.get(digest)) as { body: string } | undefined;
-      return row && JSON.parse(row.body);
+      return row && guarded(file, () => JSON.parse(row.body));
     },
     close,
   };

@@ -1,5 +1,5 @@
 /** A state directory has one writer, who holds a lock beside the journal. Its process id is there too, for messages. */
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
 import { type Lock, tryLock } from '../../base/lock.ts';
@@ -38,6 +38,12 @@ export function lockJournal(journalFile: string, next?: string): Lock {
       lock = undefined;
     },
   };
+}
+
+/** Doesn't try the lock, because that could turn away a runner that is starting. */
+export function hasOwner(journalFile: string): boolean {
+  const pid = readPid(join(dirname(journalFile), 'owner.pid'));
+  return pid !== undefined && existsSync(`/proc/${pid}`);
 }
 
 function busy(dir: string, nameFile: string, next?: string): KfsError {

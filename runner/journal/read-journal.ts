@@ -1,9 +1,9 @@
 /** The journal for those who only look: no lock, also while a runner writes, also in a read-only directory. */
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { pathToFileURL } from 'node:url';
 import type { StatePaths } from '../state.ts';
-import { guarded, type JournalView, view } from './journal.ts';
+import { assertNotEmptied, guarded, type JournalView, view } from './journal.ts';
 import { assertNotNewer, versionOf } from './schema.ts';
 import { isBusy, PATIENCE_MS } from './sqlite-error.ts';
 
@@ -14,6 +14,7 @@ export function readJournal(paths: StatePaths): JournalView {
   const file = paths.journal;
   if (!existsSync(file)) return EMPTY;
   return guarded(file, () => {
+    assertNotEmptied(paths);
     const db = openReadOnly(file);
     try {
       assertNotNewer(db, file);
@@ -36,7 +37,7 @@ function openReadOnly(file: string): DatabaseSync {
     return db;
   } catch (error) {
     db.close();
-    if (isBusy(error) || existsSync(`${file}-wal`)) throw error;
+    if (isBusy(error) || statSync(`${file}-wal`, { throwIfNoEntry: false })?.size) throw error;
     const still = pathToFileURL(file);
     still.searchParams.set('immutable', '1');
     return new DatabaseSync(still, { readOnly: true });

@@ -1,4 +1,6 @@
 /** What SQLite and the file system complain about, in words a person can act on. */
+import { statfsSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
 
 /** Primary result codes of SQLite; `errcode` carries them in its low byte. */
@@ -10,6 +12,9 @@ const FULL = 13;
 const CANTOPEN = 14;
 const CONSTRAINT = 19;
 const NOTADB = 26;
+
+/** An extended code: the file ends within a page. */
+const SHORT_READ = 522;
 
 const DISK_FULL = ['ENOSPC', 'EDQUOT', 'EFBIG'];
 
@@ -32,13 +37,26 @@ export function journalError(error: unknown, file: string): unknown {
   if (error instanceof KfsError) return error;
   const sqlite = sqliteCode(error);
   const { code, message } = error as { code?: string; message: string };
+  if (error instanceof SyntaxError) return damaged(file, "an entry can't be read", error);
   if (sqlite === FULL || DISK_FULL.includes(code ?? '')) return diskFull(file, error);
   if (sqlite === undefined) return code === undefined ? error : unwritable(file, message, error);
   if (sqlite === CORRUPT || sqlite === NOTADB) return damaged(file, message, error);
+  if ((error as { errcode?: number }).errcode === SHORT_READ) return damaged(file, "it's cut short", error);
   if (sqlite === CONSTRAINT) return error;
   if (sqlite === BUSY) return inUse(file, error);
+  if ([CANTOPEN, IOERR].includes(sqlite) && hasNoRoom(file)) return diskFull(file, error);
   if ([READONLY, CANTOPEN, IOERR].includes(sqlite)) return unwritable(file, message, error);
   return error;
+}
+
+/** SQLite reports an I/O error if its shared memory of 32 KiB doesn't fit beside the file. */
+function hasNoRoom(file: string): boolean {
+  try {
+    const { bavail, bsize, blocks } = statfsSync(dirname(file));
+    return blocks > 0 && bavail * bsize < 64 * 1024;
+  } catch {
+    return false;
+  }
 }
 
 function diskFull(file: string, cause: unknown): KfsError {
@@ -64,7 +82,7 @@ function unwritable(file: string, message: string, cause: unknown): KfsError {
 
 export function damaged(file: string, message: string, cause?: unknown): KfsError {
   return new KfsError('state-broken', `${file} is damaged: ${message}`, {
-    next: `save the readable part with \`sqlite3 ${file} .recover\`, or move the file away to start again (kfs has changed nothing, and the checks will find the steps that are already done)`,
+    next: `move ${basename(file)}* away, and put a copy from a backup in its place, or go on without one (kfs has changed nothing, and the checks will find the steps that are already done)`,
     cause,
   });
 }

@@ -7,6 +7,7 @@ import { stepById } from '../../book/order.ts';
 import { assertKnown, planOrNull } from '../../cluster/open.ts';
 import type { Cell } from '../../events.ts';
 import { isComplete } from '../../events.ts';
+import { withLink } from '../../journal/link.ts';
 import { ofLab } from '../../plan/plan.ts';
 import { undecidedIn } from '../../plan/safeguards.ts';
 import { exerciseWords, standingOf } from '../../progress.ts';
@@ -55,7 +56,9 @@ export function register(cli: Command): void {
       const manifest = await compileBook(context.book);
       assertKnown(manifest, what);
       const plan = planOrNull(context);
-      const all = readCells({ manifest, plan, paths: context.paths });
+      const all = readCells({ manifest, plan, paths: context.paths }).map(cell =>
+        withLink(context.paths, cell),
+      );
       const route = what.length === 0 ? chosenRoute(manifest, context.paths) : undefined;
       const cells = select(manifest, all, route?.steps ?? what);
       const byStep = Map.groupBy(all, ({ step }) => step);

@@ -101,7 +101,7 @@ export function terminalReporter(
         const run = live.get(event.run);
         clearInterval(run?.still);
         live.delete(event.run);
-        printed.add(event.run);
+        if (run) printed.add(event.run);
         // A line that is written to the alternate screen would vanish with it.
         if (live.size === 0) screen.restore();
         if (run) screen.tell(finished(run, event, { took: now() - run.begun, width, verbose }));
@@ -123,7 +123,7 @@ export function terminalReporter(
   };
 }
 
-/** What was refused before it began left no event: its reason is said at the end. */
+/** A run that was refused, or that an earlier command began, had no start here: its reason is said at the end. */
 const refusal = ({ step, subject, outcome, reason }: RunResult, width: number): string =>
   `${MARK[outcome]} ${step.padEnd(width)}  ${paint('cyan', subject.padEnd(SUBJECT_WIDTH))}   ${outcome}: ${reason}\n`;
 

@@ -4,6 +4,7 @@
  */
 import { duration } from '../../../base/duration.ts';
 import { KfsError } from '../../../base/errors.ts';
+import { noteSilence } from '../../journal/link.ts';
 import { TranscriptWriter } from '../../journal/transcript.ts';
 import type { Chunk, Ending, Process } from '../../machine/machine.ts';
 import { type ActiveRun, Detached, LinkLost, type Verdict } from '../active-run.ts';
@@ -123,6 +124,8 @@ export async function withPatience<T>(
 ): Promise<T> {
   const backoff = new Backoff(200, 15_000);
   let since: number | undefined;
+  const silent = (is: boolean) => noteSilence(core.paths, active.run, is);
+  using _mark = { [Symbol.dispose]: () => silent(false) };
   for (let seen = progress(); ; ) {
     try {
       return await work();
@@ -136,9 +139,13 @@ export async function withPatience<T>(
       seen = progress();
       since ??= performance.now();
       if (performance.now() - since > core.patienceMs) throw new LinkLost(error.message, { cause: error });
+      silent(true);
       await backoff.wait(core.detached);
       if (core.detached.aborted) throw new Detached();
-      await active.fields.stay.lock().catch(() => {});
+      await active.fields.stay.lock().then(
+        () => silent(false),
+        () => {},
+      );
     }
   }
 }

@@ -4,8 +4,9 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { withLink } from '../../journal/link.ts';
 import { sshMachine } from '../../machine/ssh.ts';
-import { cannotRunSshd, TestSshd } from '../../machine/testing/sshd.ts';
+import { cannotRunSshd, eventually, TestSshd } from '../../machine/testing/sshd.ts';
 import { testBook, testPlan } from '../testing/book.ts';
 import { openFixture, outputOf, type RunnerFixture } from '../testing/runner-fixture.ts';
 
@@ -175,6 +176,20 @@ test('a machine that stays away makes the run lost; when it is back, the true en
   const result = await fixture.run('far', sshd.name);
   assert.deepEqual([result.run, result.outcome], [run, 'done'], result.reason);
   assert.equal(outputOf(fixture, run), 'begun\r\nended\r\n');
+});
+
+test('another process sees at once that the link is gone, and that it is back', { skip }, async t => {
+  const { sshd, fixture } = await overSsh(t, 60_000, 'echo begun; sleep 1000\n', 'true\n');
+  const running = fixture.run('far', sshd.name, { mode: 'force' });
+  const { run } = await fixture.event('run.output');
+  const cell = { step: 'far', subject: sshd.name, status: 'running', reason: '', run } as const;
+  const shown = (status: string) => eventually(() => withLink(fixture.paths, cell).status === status, 60_000);
+  await sshd.down();
+  await shown('lost');
+  await sshd.up();
+  await shown('running');
+  await fixture.runner.stop(run, true);
+  assert.equal((await running).outcome, 'stopped');
 });
 
 test('a machine that does not answer at all is refused in words', { skip }, async t => {

@@ -199,6 +199,9 @@ at_first = leftovers()
 start()
 try:
     {"killed": killed, "superblock": superblock, "generations": generations, "racer": racer}[sys.argv[1]]()
+    for name in set(run("rbd", "ls", "block").split()) - set(at_first[0].split()):
+        if name.startswith("trash."):
+            run("rbd", "rm", "--no-progress", "--rbd_move_parent_to_trash_on_remove=true", "block/" + name)
     assert leftovers() == at_first, leftovers()
 finally:
     driver.kill()

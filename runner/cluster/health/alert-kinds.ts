@@ -75,6 +75,7 @@ export const ALERT_KINDS = new Map<string, AlertKind>(
       'sudo df --type=ext4 --human-readable',
       PAGES.volumes,
     ),
+    trash: patient("Deleted volumes aren't purged, so they can fill Ceph.", log('kfs-trash'), PAGES.trash),
     claimed: patient('Your PVCs request more space than Ceph has.', 'sudo ceph df', PAGES.volumes),
     backup: patient('The last backup has failed, or is old or damaged.', log('kfs-backup'), PAGES.backups),
     unsaved: patient("A PVC isn't in the backup.", 'kfs backup claims', PAGES.backups),

@@ -30,6 +30,7 @@ export const PAGES = {
   kubelet: link('The kubelet', 'one-machine/node-kubelet'),
   images: link('Move the registry to Ceph', 'one-machine/storage-database', 'move-the-registry-to-ceph'),
   volumes: link('Monitor volume usage', 'one-machine/storage-volumes', 'monitor-volume-usage'),
+  trash: link('A trash for volumes', 'one-machine/storage-trash'),
   address: link('A virtual IP for the API', 'many-machines/scale-out-address'),
   backups: link('Nightly backups', 'living-with-it/backups-nightly'),
   databases: link('Operators and CloudNativePG', 'living-with-it/operators'),

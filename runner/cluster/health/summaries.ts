@@ -87,6 +87,9 @@ export const ceph: Summarize = (seen, all) =>
     const whole = clean.reduce((sum, group) => sum + group.count, 0);
     const kept =
       copies.length === 1 ? count(copies[0]!, 'replica') : `${copies[0]} to ${copies.at(-1)} replicas`;
+    const trash = inState(all, 'answers')
+      .flatMap(({ status }) => status?.rows ?? [])
+      .find(({ name, text }) => name === 'trash' && /^\d/.test(text));
     const unnoticed =
       health === 'HEALTH_OK' &&
       [...quorum, ...disks.map(disk => disk.machine)].find(name => isSilent(all, name));
@@ -96,6 +99,7 @@ export const ceph: Summarize = (seen, all) =>
       `${disks.length > 0 ? `${up} of ${count(disks.length, 'disk')} up` : 'No disk yet'}, ${quorum.length} of ${count(monitors.length, 'monitor')} in quorum.`,
       copies.length > 0 && `Pools keep ${kept}. ${whole} of ${count(total, 'placement group')} are clean.`,
       space.total > 0 && `${gibibytes(space.used)} of ${gibibytes(space.total)} used.`,
+      trash && `Trash: ${trash.text}.`,
       versions.length > 0 && `Version ${listed(versions)}.`,
     ]);
   });

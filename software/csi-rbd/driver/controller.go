@@ -80,7 +80,7 @@ func (c controller) DeleteVolume(
 	if err := checkID(volumePrefix, request.VolumeId); err != nil {
 		return &csi.DeleteVolumeResponse{}, unlessUnknown(err)
 	}
-	return &csi.DeleteVolumeResponse{}, c.store.Delete(ctx, request.VolumeId)
+	return &csi.DeleteVolumeResponse{}, c.store.Trash(ctx, request.VolumeId)
 }
 
 func (c controller) ControllerExpandVolume(

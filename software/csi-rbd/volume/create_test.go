@@ -56,6 +56,22 @@ func TestAnErrorOfCephIsNotAMissingImage(t *testing.T) {
 	}
 }
 
+func TestADeletedVolumeWaitsInTheTrash(t *testing.T) {
+	for commands, killed := 0, true; killed; commands++ {
+		w, n1, _ := withVolume(t)
+		volume := w.images[use.Image]
+		w.before = func([]string) error { return failure(2, "rbd: couldn't connect to the cluster!") }
+		if n1.Trash(ctx, use.Image) == nil {
+			t.Fatal("a volume counts as deleted although Ceph is down")
+		}
+		killed = n1.killedAt(commands, func() { must(t, n1.Trash(ctx, use.Image)) })
+		must(t, errors.Join(n1.Trash(ctx, use.Image), n1.Sweep(ctx)))
+		if len(w.images) != 1 || w.images["trash.1000000000."+use.Image] != volume {
+			t.Fatalf("killed at %d: %s", commands, w.names())
+		}
+	}
+}
+
 func TestCopiesStayWithinTheKernelsLimits(t *testing.T) {
 	w, n1, _ := withVolume(t)
 	source := use.Image

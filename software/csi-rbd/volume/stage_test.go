@@ -34,7 +34,7 @@ func (w *world) wantWriters(nodes ...string) {
 func TestAHolderThatAnswersKeepsItsVolume(t *testing.T) {
 	w, _, n2 := staged(t)
 	for _, err := range []error{
-		errorOf(n2.Stage(ctx, use)), n2.TakeFrom(ctx, use.Image, "n1"), n2.Delete(ctx, use.Image),
+		errorOf(n2.Stage(ctx, use)), n2.TakeFrom(ctx, use.Image, "n1"), n2.Trash(ctx, use.Image),
 	} {
 		if !errors.Is(err, ErrInUse) || !strings.Contains(err.Error(), "on n1") {
 			t.Errorf("got %v", err)

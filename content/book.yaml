@@ -259,6 +259,9 @@ parts:
           - slug: storage-block-class
             title: The block StorageClass
             ends: New PersistentVolumeClaims get block devices.
+          - slug: storage-trash
+            title: A trash for volumes
+            ends: A deleted volume or namespace stays for seven days.
           - slug: storage-volumes
             title: Resize, snapshot, and clone
             ends: You have expanded a volume, and restored a file from a snapshot.
@@ -381,7 +384,7 @@ parts:
         pages:
           - slug: restoring-application
             title: Restore a deleted namespace
-            ends: You have restored a deleted application from the backup.
+            ends: You have brought a deleted application back, with its last write.
       - slug: restoring-etcd
         title: Restoring etcd
         ends: etcd has lost quorum, and you have restored it with all its data.

@@ -18,6 +18,7 @@ import { loginsHold, memoryFits, outlivesPowerCut, pagesShowData } from './metri
 import { browserVerifies, credentialsStayHidden, failedRenewalAlertsOnce } from './public-certificates.ts';
 import { secondPerson } from './second-person.ts';
 import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts';
+import { UNDO } from './undo.ts';
 import { FORMER } from './upgrades.ts';
 
 const SITES = ['hello', 'news', 'metrics'].map(name => ({ name, namespace: name }));
@@ -50,6 +51,17 @@ const DEPLOYED: Trials = {
     GITOPS.leavesTheBookAlone,
     GITOPS.removalKeepsData,
   ),
+  'a deleted namespace comes back from the trash and from a backup, and a database rolls back': proving(
+    UNDO.deploy,
+    UNDO.fromTrash,
+    UNDO.rollBack,
+    UNDO.fromBackup,
+    UNDO.remove,
+  ),
+  'so does one that Flux manages, and Flux goes on deploying': async cluster => [
+    ...(await proving(UNDO.withFlux)(cluster)),
+    ...(await commitsKept(cluster)),
+  ],
 };
 
 /** The other chapters' own proofs, with everything else running beside them. */
@@ -121,6 +133,7 @@ async function prepare(cluster: TestCluster): Promise<string[]> {
     ['operators-images', 'operators-status'],
     ['acme-build', 'acme-status'],
     ['backup-cluster', 'backup-status'],
+    ['restore-volume-command', 'restore-claim-command'],
     ['alerts-access', 'alerts-timer'],
     ['metrics-cluster', 'logs-search'],
   ] as const)

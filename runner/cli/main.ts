@@ -24,6 +24,7 @@ export const COMMANDS: Record<string, () => Promise<{ register(cli: Command): vo
   kubeconfig: () => import('./commands/kubeconfig.ts'),
   backup: () => import('./commands/backup.ts'),
   restore: () => import('./commands/restore.ts'),
+  trash: () => import('./commands/trash.ts'),
   upgrade: () => import('./commands/upgrade.ts'),
   renew: () => import('./commands/renew.ts'),
   replace: () => import('./commands/replace.ts'),

@@ -1,13 +1,17 @@
-/** `kfs restore`: brings a file, a claim, etcd, or everything back from a backup. */
+/** `kfs restore`: brings back a file, a claim, a database, a namespace, etcd, or everything. */
 import { type Command, InvalidArgumentError } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
 import { choiceBetween, chooseBackup, findClaim } from '../../cluster/backup/catalog.ts';
 import type { Command as Program } from '../../cluster/backup/programs.ts';
 import { planFileRestore, restoreFile } from '../../cluster/backup/restore-file.ts';
+import { interruptible } from '../terminal/interruptible.ts';
 import { printResult } from '../terminal/result.ts';
 import { DRY_RUN, FROM, nameOf, openSession, warnIfIncomplete } from './backup/session.ts';
+import { registerDatabase } from './restore/database.ts';
+import { type ClaimFlags, restoreDeleted } from './restore/deleted-claim.ts';
 import { registerEtcd } from './restore/etcd.ts';
 import { registerEverything } from './restore/everything.ts';
+import { registerNamespace } from './restore/namespace.ts';
 import { registerRehearsal } from './restore/rehearsal.ts';
 
 const HELP = `
@@ -15,7 +19,8 @@ If a command is interrupted, run it again.
 
   kfs restore file photos/library 2026/beach.jpg
   kfs restore claim photos/library              as photos/library-restored
-  kfs restore claim photos/library --replace    stop the application first`;
+  kfs restore claim photos/library --replace    stop the application first
+  kfs restore namespace photos                  after it was deleted`;
 
 /** The status of `restore-claim` after it has passed over damaged files. */
 const FILES_LOST = 3;
@@ -28,7 +33,7 @@ interface Flags {
 export function register(cli: Command): void {
   const restore = cli
     .command('restore')
-    .description('restore a file, a PVC, etcd, or the whole cluster from a backup')
+    .description('restore a file, a PVC, a database, a namespace, etcd, or the whole cluster')
     .addHelpText('after', HELP);
   restore
     .command('file')
@@ -41,13 +46,18 @@ export function register(cli: Command): void {
     .action(file);
   restore
     .command('claim')
-    .description('restore a PersistentVolumeClaim (PVC) into a new volume, as CLAIM-restored')
+    .description('restore a PersistentVolumeClaim (PVC) from the trash or a backup, as CLAIM-restored')
     .argument('<claim>', 'NAMESPACE/CLAIM')
     .option('--replace', 'under its own name (the current volume is kept, unbound)')
     .option('--size <size>', 'of the new volume, such as 2Gi (default: as in the backup)', quantity)
-    .option(...FROM)
+    .option(
+      '--from <id>',
+      'this backup, or `trash` (default: the trash for a deleted PVC, else the newest backup)',
+    )
     .option(...DRY_RUN)
     .action(claim);
+  registerDatabase(restore);
+  registerNamespace(restore);
   registerEtcd(restore);
   registerEverything(restore);
   registerRehearsal(restore);
@@ -78,7 +88,8 @@ async function file(name: string, path: string, flags: Flags & { to: string }, c
   );
 }
 
-async function claim(name: string, flags: Flags & { replace?: boolean; size?: string }, command: Command) {
+async function claim(name: string, flags: ClaimFlags, command: Command) {
+  if (await interruptible(signal => restoreDeleted(name, flags, command, signal))) return;
   const { context, programs } = openSession(command);
   const { dryRun = false } = flags;
   const backup = await chooseBackup(programs, flags.from);

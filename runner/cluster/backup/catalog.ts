@@ -34,6 +34,8 @@ const volumeSchema = z.object({
   volume: z.string(),
   /** `NAMESPACE/NAME`, or null if the volume had no claim. */
   claim: z.string().nullable(),
+  /** Of the PVC. */
+  labels: z.record(z.string(), z.string()).nullish(),
   class: z.string().nullable(),
   size: z.string(),
   volumeMode: z.string(),

@@ -105,6 +105,15 @@ export class BackupPrograms {
     return String(ended.stdout);
   }
 
+  /** What a command prints. That may be secret, so no error contains it. */
+  async read(command: Command): Promise<string> {
+    const ended = await this.#start(command, {});
+    const why = String(ended.stderr).trim().split('\n').at(-1);
+    const next = 'see the state of the backups: kfs health';
+    this.#assertSuccess(ended, new KfsError('step-failed', `can't read the backup: ${why}`, { next }));
+    return String(ended.stdout);
+  }
+
   async #start(command: Command, options: Options) {
     const { signal } = this.#output;
     const child = execa(this.locate(command), command.slice(1), {

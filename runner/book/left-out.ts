@@ -24,6 +24,6 @@ const LEFT_OUT = {
 export const leavesOut = (operation: keyof typeof LEFT_OUT, step: Pick<Step, Mark>): boolean =>
   LEFT_OUT[operation].some(mark => step[mark]);
 
-/** A lesson, or an experiment with the examples. Once it's finished, a new text or plan is no reason to repeat it. */
-export const onlyTeaches = ({ kind, lesson, example }: Pick<Step, 'kind' | Mark>): boolean =>
-  lesson === true || (example === true && kind === 'event');
+/** A lesson, a drill, or an experiment with the examples. Once it's finished, a new text or plan is no reason to repeat it. */
+export const onlyTeaches = ({ kind, lesson, drill, example }: Pick<Step, 'kind' | Mark>): boolean =>
+  lesson === true || ((drill === true || example === true) && kind === 'event');

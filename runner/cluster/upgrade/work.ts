@@ -51,13 +51,13 @@ function additions(book: Book, cells: Cells): Cell[] {
   const all = cells.all();
   const ran = all.filter(cell => latest(cells.folded(cell)));
   const position = new Map(book.manifest.steps.map(({ id }, index) => [id, index]));
-  const isPassed = (step: Step, { subject }: Cell) =>
-    ran.some(
-      other =>
-        book.step(other.step)!.chapter === step.chapter &&
-        position.get(other.step)! > position.get(step.id)! &&
-        (other.subject === subject || [subject, other.subject].includes('workstation')),
-    );
+  const isPassed = (step: Step, { subject }: Cell) => {
+    const later = ran.filter(other => position.get(other.step)! > position.get(step.id)!);
+    const inChapter = later.filter(other => book.step(other.step)!.chapter === step.chapter);
+    // A machine that is still joining has nothing later to show.
+    const hasComeThatFar = subject === 'workstation' || later.some(other => other.subject === subject);
+    return inChapter.some(other => hasComeThatFar || other.subject === 'workstation');
+  };
   return all.filter(cell => {
     const step = book.step(cell.step)!;
     if (latest(cells.folded(cell))) return false;

@@ -67,7 +67,7 @@ async function chapterEnds(plan: Plan) {
   const done: string[] = [];
   const ends = [];
   for (const [index, chapter] of chapters.entries()) {
-    if ((await cluster.run({ what: [chapter], drills: true })).length === 0) continue;
+    if ((await cluster.run({ what: [], from: chapter, to: chapter, drills: true })).length === 0) continue;
     done.push(chapter);
     if (index >= FIRST) ends.push({ chapter, done: [...done], cluster: cluster.under(plan) });
   }

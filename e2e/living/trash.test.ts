@@ -6,10 +6,10 @@ import { onMachine, steps } from './machine.ts';
 /** A directory's size is its number of entries here, and an image's is 4 MiB. */
 const MACHINE = String.raw`
 mkdir -p /var/lib/shared/volumes images
-stand_in rbd 'cd /run/test/images; name=$(basename "${'$'}{@: -1}"); case "$*" in
+stand_in rbd 'cd /run/test/images; name=$(grep -o "block/[^ ]*" <<< "$*" | tail -1 | cut -d/ -f2); case "$*" in
   *"trash ls"*) echo [] ;;
-  *" ls "*) ls | jq -Rn "[inputs]" ;;
-  *" info "*) jq -n --arg name "$name" "{ block_name_prefix: \$name, object_size: 4194304 }" ;;
+  ls*) ls | jq -Rn "[inputs]" ;;
+  info*) jq -n --arg name "$name" "{ block_name_prefix: \$name, object_size: 4194304 }" ;;
   rename*) mv "$(basename "$2")" "$name" ;;
   rm*) test ! -s "$name" && rm "$name" ;;
 esac'
@@ -33,7 +33,8 @@ test('a deleted directory or image comes back, also if that is repeated', async 
     `${MACHINE}
 export VOL_DIR=/var/lib/shared/volumes/pvc-1_home_files
 mkdir "$VOL_DIR"; echo monday > "$VOL_DIR/day"; touch "images/trash.$(ago 1).volume.a"
-sh teardown; sh teardown; test ! -e "$VOL_DIR"; purge 50
+mkdir toolbox; ln -s /bin/{mkdir,mv,date} toolbox
+for _ in 1 2; do PATH=$PWD/toolbox /bin/sh teardown; done; test ! -e "$VOL_DIR"; purge 50
 for name in volume.a volume.a pvc-1_home_files pvc-1_home_files; do kfs-trash restore "$name"; done
 cat "$VOL_DIR/day"; ls images; kfs-trash restore volume.b 2>&1 || echo refused`,
     {},

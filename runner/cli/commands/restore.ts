@@ -13,6 +13,7 @@ import { registerEtcd } from './restore/etcd.ts';
 import { registerEverything } from './restore/everything.ts';
 import { registerNamespace } from './restore/namespace.ts';
 import { registerRehearsal } from './restore/rehearsal.ts';
+import { openUndo } from './restore/undo-session.ts';
 
 const HELP = `
 If a command is interrupted, run it again.
@@ -114,7 +115,8 @@ async function claim(name: string, flags: ClaimFlags, command: Command) {
       next: 'look for them in an older backup: kfs restore file --from ID',
     });
   if (!dryRun) {
-    if (flags.replace) await programs.suspendFluxFor(name.split('/')[0]!);
+    if (flags.replace)
+      await interruptible(signal => openUndo(command, signal).suspendFluxFor(name.split('/')[0]!));
     await programs.run(program, status => (status === FILES_LOST ? loss('the lost files above') : failure));
     const list = backup.report ? ` (backup-machine kfs-restic dump --no-lock ${backup.report} /lacks)` : '';
     if (partly) throw loss(`the files that the backup lacks${list}`);

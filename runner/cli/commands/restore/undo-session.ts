@@ -1,11 +1,8 @@
 /** What the commands share that bring back one application's data. */
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
-import { execa } from 'execa';
-import { KfsError } from '../../../../base/errors.ts';
 import { bookKubectl } from '../../../cluster/access/kubectl.ts';
 import { BackupPrograms } from '../../../cluster/backup/programs.ts';
+import { suspendFluxFor } from '../../../cluster/undo/flux.ts';
 import { NamespaceApi } from '../../../cluster/undo/namespace-api.ts';
 import { findTrash } from '../../../cluster/undo/trash.ts';
 import { loadPlan } from '../../../plan/load.ts';
@@ -35,14 +32,6 @@ export function openUndo(command: Command, signal: AbortSignal) {
     api: (namespace: string) => new NamespaceApi(namespace, { kubectl: bookKubectl(paths), tell, signal }),
     trash: () => findTrash(plan, paths, signal),
     programs: () => new BackupPrograms(paths, { tell, signal }),
-    /** Flux would scale a stopped application up again, and create its missing PVC empty. */
-    async suspendFluxFor(namespace: string): Promise<void> {
-      const script = join(paths.bin, 'gitops');
-      if (!plan.gitops?.namespaces.includes(namespace) || !existsSync(script)) return;
-      const { failed, stdout } = await execa(script, ['suspend'], { reject: false });
-      const next = 'run `gitops suspend`, and then the same command again';
-      if (failed) throw new KfsError('step-failed', "Flux isn't suspended", { next });
-      tell(stdout);
-    },
+    suspendFluxFor: (namespace: string) => suspendFluxFor(namespace, plan, paths, tell),
   };
 }

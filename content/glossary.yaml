@@ -752,7 +752,7 @@ RBD:
 Read-only step:
   also: [read-only steps, Look]
   text: >-
-    A step that shows something and leaves nothing changed. One that is marked as a drill causes a temporary failure.
+    A step that shows something and changes nothing.
   see: [Step]
 
 Registry:

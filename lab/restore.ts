@@ -69,6 +69,15 @@ export async function restore(
   });
 }
 
+/** What `restore` would replace outside of the lab's directory, with what an interrupted one has left to do. */
+export async function placesOf(paths: LabPaths, name: string, folders: string[] = []): Promise<string[]> {
+  const { folders: saved } = await manifestOf(paths, name);
+  const places = saved.map((folder, index) => resolve(folders[index] ?? resolve(paths.root, folder)));
+  return [...places, ...(pending(paths)?.moves.map(({ to }) => to) ?? [])];
+}
+
+export const isHalfRestored = (paths: LabPaths): boolean => existsSync(listOf(paths));
+
 /**
  * The same for a checkpoint. `root`: the folder that its paths begin at. `settle` may change what
  * comes back, in the folder where it is prepared.

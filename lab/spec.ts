@@ -228,6 +228,7 @@ export function proposePlan(
     proposeMachine(index, count, backend, models[index]),
   ).join('');
   return `# The plan for the lab's machines, written by \`kfs lab up\`. You can change it and check it with \`kfs plan check\`.
+format: 2
 name: lab
 domain: kfs.home.arpa
 network:

@@ -22,6 +22,8 @@ export const DEFAULT_STATE =
 
 export interface StatePaths {
   root: string;
+  /** The directory's format, and whether it belongs to a lab or to real machines. */
+  about: string;
   /** The plan. */
   plan: string;
   /** The name of the reader's route through the book. */
@@ -79,6 +81,7 @@ export function statePaths(dir: string): StatePaths {
   const at = (...parts: string[]) => join(root, ...parts);
   return {
     root,
+    about: at('state.json'),
     plan: at('cluster.yaml'),
     route: at('route'),
     env: at('cluster.env'),

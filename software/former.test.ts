@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { meantVersions, VERSIONS } from '../runner/plan/versions.ts';
+import { migratePlan } from '../runner/migrations/plan.ts';
+import { VERSIONS } from '../runner/plan/versions.ts';
 import { choose } from './choose.ts';
 import { filesOf, loadComponents } from './component.ts';
 import { imagesWithFormer, loadFormer } from './former.ts';
@@ -19,7 +20,7 @@ test("a former version has today's programs, pinned digests, and a number that a
     assert.deepEqual(filesOf(one), filesOf(choose(current, [name])[0]!));
     assert.ok(readFileSync(join(folder, 'go.mod'), 'utf8').includes(` v${version}\n`), name);
     for (const file of filesOf(one)) assert.ok(pinned[mirrorPath(one, file)], file);
-    assert.ok(Object.values(meantVersions({ ...VERSIONS, [name]: version })).includes(version), name);
+    assert.deepEqual(migratePlan({ versions: { [name]: version } }).dropped, [], name);
   }
 });
 

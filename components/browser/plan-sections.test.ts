@@ -10,7 +10,7 @@ test('the form has every field of the plan', () => {
   const isCovered = (path: string) =>
     inForm.some(one => `${one}.`.startsWith(`${path}.`) || path.startsWith(`${one}[]`));
   assert.deepEqual(
-    fieldsOf(schema).filter(({ path }) => !path.startsWith('machines') && !isCovered(path)),
+    fieldsOf(schema).filter(({ path }) => !/^(machines|format)/.test(path) && !isCovered(path)),
     [],
   );
   for (const path of ['backup.target', 'applications.public.domain', 'operators'])

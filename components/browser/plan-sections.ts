@@ -13,7 +13,7 @@ const RANGES = ['pods', 'services'];
 
 /** Without the machines. A group is folded away unless the plan requires it, and so is a set of choices. */
 export function sectionsOf({ properties = {}, required = [] }: PlanSchema): Section[] {
-  const fields = Object.entries(properties).filter(([key]) => key !== 'machines');
+  const fields = Object.entries(properties).filter(([key]) => key !== 'machines' && key !== 'format');
   const single = fields.filter(([, field]) => !field.properties && !field.items?.enum).map(([key]) => key);
   const pathsOf = (isRange: boolean) =>
     single.filter(key => RANGES.includes(key) === isRange).map(key => [key]);

@@ -1,8 +1,9 @@
 /** Slow: a cluster that an earlier edition has built comes along to this one, with everything on its disks. */
-import { mkdtempDisposableSync } from 'node:fs';
+import { mkdtempDisposableSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { compileBook } from '../../runner/book/compile.ts';
+import { setInPlan } from '../../runner/plan/edit.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import { joinWithRunner } from '../book/power-on.ts';
@@ -71,8 +72,12 @@ async function build(edition: Edition, machines: number, cluster: TestCluster): 
   using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-edition-'));
   const book = folder.path;
   unpack(edition, book);
-  const earlier = async (...args: string[]) =>
-    succeeded(await (edition.adapt ? lab.kfs('--book', book, ...args) : lab.kfsOf(book, ...args)));
+  const earlier = async (...args: string[]) => {
+    // Today's lab has written both, and no earlier edition had a format number.
+    setInPlan(lab.paths.plan, ['format'], null);
+    rmSync(lab.paths.about, { force: true });
+    return succeeded(await (edition.adapt ? lab.kfs('--book', book, ...args) : lab.kfsOf(book, ...args)));
+  };
   const up = () => cluster.kfs('lab', 'up', '--closed', '--no-power', '--disk', edition.disk);
 
   await up();

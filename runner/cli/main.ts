@@ -59,6 +59,8 @@ const RUN_STEPS = [
   'replace',
   'shutdown',
 ];
+/** These work whatever the state directory contains. */
+const WITHOUT_STATE = ['lint', 'build', 'program', 'test', 'bench', 'complete'];
 /** It looks at every other command. */
 const NEEDS_ALL = 'complete';
 
@@ -94,6 +96,10 @@ export async function createCli(only?: string, json = false): Promise<Command> {
     .enablePositionalOptions(false);
   const wanted = Object.entries(COMMANDS).filter(([name]) => only === undefined || name === only);
   for (const command of await Promise.all(wanted.map(([, load]) => load()))) command.register(cli);
+  for (const command of cli.commands.filter(command => !WITHOUT_STATE.includes(command.name())))
+    command
+      .hook('preAction', async () => (await import('./open-state.ts')).beforeCommand(command))
+      .hook('postAction', async () => (await import('./open-state.ts')).afterCommand(command));
   for (const command of cli.commands.filter(command => RUN_STEPS.includes(command.name())))
     command.hook('preAction', async () => (await import('./commands/software/tools.ts')).borrowForSteps());
   exitWithCodes(cli);

@@ -7,8 +7,10 @@ import { Lab, labExists, type Report } from '../../lab/lab.ts';
 import { isBlank } from '../../lab/machine/boot.ts';
 import { machinePaths } from '../../lab/paths.ts';
 import { DEFAULTS, deviceName, readPlan } from '../../lab/spec.ts';
+import { PLAN_FORMAT } from '../migrations/plan.ts';
 import { loadPlan } from '../plan/load.ts';
 import type { Plan } from '../plan/plan.ts';
+import { readAbout, writeAbout } from '../state/about.ts';
 import type { StatePaths } from '../state.ts';
 import { labTarget, setServer } from './servers.ts';
 
@@ -39,7 +41,7 @@ export function rehearsalPlan(plan: Plan, sshConfig: string, allMachines: boolea
     power: 'lab',
   }));
   return stringify({
-    ...{ name, domain, pods, services, api, mirror, versions },
+    ...{ format: PLAN_FORMAT, name, domain, pods, services, api, mirror, versions },
     network: { subnet: network.subnet, router: network.router, workstation: network.workstation },
     ssh: { user: ssh.user, config: sshConfig },
     backup: { target: labTarget(plan) },
@@ -53,6 +55,8 @@ export function isolate(paths: StatePaths, allMachines: boolean): void {
   for (const path of globSync(KEYS_TO_THE_OUTSIDE, { cwd: paths.root }))
     rmSync(join(paths.root, path), { recursive: true });
   replaceFile(paths.plan, text);
+  // From here on, these copies of the keys are a lab's.
+  writeAbout(paths, { format: readAbout(paths).format });
 }
 
 export interface RehearsalLab {

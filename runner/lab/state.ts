@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import { takeOwnership } from '../journal/owner.ts';
 import type { StatePaths } from '../state.ts';
 
-/** The lab itself, the mirror, which no chapter on a machine changes, where a runner is, and a rehearsal's own lab. */
-const APART = ['lab', 'mirror', 'server.json', 'rehearsal'];
+/** The lab itself, the mirror, which no chapter on a machine changes, where a runner is, a rehearsal's own lab, and a lock. */
+const APART = ['lab', 'mirror', 'server.json', 'rehearsal', '.state.lock'];
 
 /** Everything else that is there now, as paths: journal, keys, plan, the workstation's files. */
 export function stateWithDisks({ root }: StatePaths): string[] {

@@ -15,6 +15,7 @@ import { publishers } from '../../software/published/address.ts';
 import { handedOverSince } from '../journal/handover.ts';
 import { loadPlanIfAny } from '../plan/load.ts';
 import type { Plan } from '../plan/plan.ts';
+import { assertNotReal } from '../state/machines.ts';
 import type { StatePaths } from '../state.ts';
 import type { Stage } from './meter.ts';
 import type { LabOutcome, LabTry, LabWork } from './preparer.ts';
@@ -34,6 +35,7 @@ export const labWork = (paths: StatePaths): LabWork => ({
 
 /** The plan comes last: what it names is there. */
 async function first(paths: StatePaths, attempt: LabTry): Promise<LabOutcome> {
+  assertNotReal(paths);
   const lacking = await lookAtHost(attempt);
   if (lacking) return lacking;
   const lab = new Lab(paths.lab);

@@ -1,5 +1,5 @@
 /** Writes a new plan as a text that a person learns from: every field with what it is for. */
-
+import { PLAN_FORMAT } from '../migrations/plan.ts';
 import { EXAMPLES, type Safeguard } from './safeguards.ts';
 import type { WrittenPlan } from './schema.ts';
 import { VERSIONS } from './versions.ts';
@@ -28,6 +28,9 @@ const head = (plan: WrittenPlan): string => `\
 #
 # The plan describes your cluster, and it's the only file that does. Steps get its values as variables, which
 # \`kfs plan env n1\` prints. Change what you like, then run \`kfs plan check\`.
+
+# The format of this file, which tells later editions of the book how to read it.
+format: ${PLAN_FORMAT}
 
 # The cluster's name. It becomes part of certificates and of etcd's data, so choose it once.
 name: ${flowText(plan.name)}

@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { KfsError } from '../../base/errors.ts';
 import { replaceFile } from '../../base/replace-file.ts';
+import { migratePlan, PLAN_FORMAT } from '../migrations/plan.ts';
 import type { PlanPath } from './issue.ts';
 import { type ParsedPlan, parsePlan, readPlanText } from './load.ts';
 import { withPlanLock } from './lock.ts';
@@ -29,8 +30,20 @@ export const planDigest = (text: string): string => createHash('sha256').update(
 
 /** In order, each on the result of the one before; the issues are those of the end. Writes nothing. */
 export function editPlan(text: string, edits: PlanEdit[], file: string): Edited {
-  const edited = edits.reduce((current, edit) => applyEdit(current, edit), text);
+  const edit = (from: string) => edits.reduce(applyEdit, from);
+  const asWritten = edit(text);
+  // An edit means what it says today. The file keeps its older format as long as that makes no difference.
+  const edited =
+    edits.length > 0 && [text, asWritten].some(meansOther) ? edit(migratedText(text)) : asWritten;
   return { text: edited, digest: planDigest(edited), ...parsePlan(edited, file) };
+}
+
+const meansOther = (text: string): boolean => migratePlan(plainData(text)).dropped.length > 0;
+
+/** The same plan in today's format. */
+export function migratedText(text: string): string {
+  const { dropped } = migratePlan(plainData(text));
+  return dropped.reduce((current, path) => removePath(current, path), setPath(text, ['format'], PLAN_FORMAT));
 }
 
 function applyEdit(text: string, edit: PlanEdit): string {
@@ -73,12 +86,16 @@ export function setInPlan(file: string, path: PlanPath, value: unknown): void {
 /** Writes a first plan. Refuses if another one has appeared, for example while a person answered questions. */
 export function createPlan(file: string, text: string, mode: number): void {
   withPlanLock(file, () => {
-    if (existsSync(file) && readPlanText(file).trim() !== '')
-      throw new KfsError('refused', `there is a plan already: ${file}`, {
-        next: 'edit that plan, or move it away first',
-      });
+    assertNoPlan(file);
     replaceFile(file, text, mode);
   });
+}
+
+export function assertNoPlan(file: string): void {
+  if (existsSync(file) && readPlanText(file).trim() !== '')
+    throw new KfsError('refused', `there is a plan already: ${file}`, {
+      next: 'edit that plan, or move it away first',
+    });
 }
 
 function assertSavable(file: string, text: string, seen: string): void {

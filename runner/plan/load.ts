@@ -4,6 +4,7 @@ import { dirname, resolve } from 'node:path';
 import type { z } from 'zod';
 import { KfsError } from '../../base/errors.ts';
 import { fromHome } from '../../base/home.ts';
+import { formatOf, migratePlan, PLAN_FORMAT } from '../migrations/plan.ts';
 import { PlanError, type PlanIssue, type PlanPath } from './issue.ts';
 import { MAX_BYTES, MAX_MACHINES } from './limits.ts';
 import type { Plan } from './plan.ts';
@@ -85,11 +86,20 @@ function readStart(file: string, limit: number): Buffer {
 export function parsePlan(text: string, file: string): ParsedPlan {
   if (Buffer.byteLength(text) > MAX_BYTES) return { issues: [tooLarge(file)] };
   const source = readSource(text, file);
-  const parsed = parseSource(source);
+  if (formatOf(source.data) > PLAN_FORMAT) return { issues: [tooNew(source)] };
+  const parsed = parseSource({ ...source, data: migratePlan(source.data).data });
   const odd = parsed.plan ? undefined : (wrongFraming(text) ?? oddBlank(text));
   // All else that seems to be wrong may follow from it.
   return odd ? { issues: [issueAt(source, odd)] } : parsed;
 }
+
+/** The only issue of such a plan, because its other fields may mean something else. */
+const tooNew = (source: Source): PlanIssue => ({
+  path: ['format'],
+  place: placeOf(source, ['format']),
+  what: `a newer version of kfs has written this plan (in format ${formatOf(source.data)}, but this version knows only formats up to ${PLAN_FORMAT})`,
+  next: 'update this checkout (git pull)',
+});
 
 function parseSource(source: Source): ParsedPlan {
   if (source.issues.length > 0) return { issues: source.issues };

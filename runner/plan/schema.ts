@@ -3,6 +3,7 @@
  * from here. What a form cannot say (overlaps, doubles, sense) is in `sense.ts`.
  */
 import { z } from 'zod';
+import { PLAN_FORMAT } from '../migrations/plan.ts';
 import { alerts } from './alerts.ts';
 import { applications } from './applications.ts';
 import { backup } from './backup.ts';
@@ -26,7 +27,7 @@ import { metrics } from './metrics.ts';
 import { operators } from './operators.ts';
 import { CONSOLES, type Plan, ROLES } from './plan.ts';
 import { NONE, SAFEGUARDS, type Safeguard } from './safeguards.ts';
-import { COMPONENTS, type Component, meantVersions, VERSIONS } from './versions.ts';
+import { COMPONENTS, type Component, VERSIONS } from './versions.ts';
 
 const reservation = z.strictObject({
   name: label.describe("The device's name on your network, a DNS label."),
@@ -173,8 +174,18 @@ const mirror = z
 /** Private ranges that home routers do not use. */
 export const RANGE_DEFAULTS = { pods: '10.244.0.0/16', services: '10.96.0.0/16' };
 
+const format = z
+  .int(say("this isn't the number of a format", `write \`format: ${PLAN_FORMAT}\``))
+  .min(1)
+  .max(PLAN_FORMAT)
+  .optional()
+  .describe(
+    `The format of this file, which kfs writes. Today's is ${PLAN_FORMAT}. A plan without the field has format 1, and still works.`,
+  );
+
 const written = z
   .strictObject({
+    format,
     name: label.describe(
       "The cluster's name, a DNS label. It becomes part of certificates and of etcd's data.",
     ),
@@ -215,13 +226,12 @@ export type WrittenPlan = Omit<z.input<typeof written>, Safeguard> & {
 };
 
 /** Defaults that depend on other fields. */
-export function complete(plan: z.output<typeof written>) {
+export function complete({ format: _format, ...plan }: z.output<typeof written>) {
   const { network: net, api: front } = plan;
   return {
     ...plan,
     network: { ...net, dns: net.dns ?? [net.router], time: net.time ?? [net.router] },
     api: { ...front, name: front.name ?? `api.${plan.domain}` },
-    versions: meantVersions(plan.versions),
   };
 }
 

@@ -32,31 +32,4 @@ export const VERSIONS = {
 
 export type Component = keyof typeof VERSIONS;
 
-/**
- * What `kfs plan init` of the first edition wrote into every plan. Nobody chose these numbers, so a plan that still has
- * one of them follows the book; else no newer version would ever reach its cluster.
- */
-const WRITTEN_FOR_ALL: Partial<Record<Component, string>> = {
-  kubernetes: '1.37.2',
-  etcd: '3.7.3',
-  containerd: '2.4.2',
-  cni: '1.9.1',
-  coredns: '1.15.0',
-  registry: '3.1.2',
-  crane: '0.22.1',
-  local_path_provisioner: '0.0.30',
-  metrics_server: '0.9.0',
-  kube_network_policies: '0.8.0',
-  go: '1.26.8',
-};
-
-/** The versions that a plan means: what it pins, and this edition's where it pins nothing. */
-export const meantVersions = (written: Record<Component, string>): Record<Component, string> => {
-  const meant = Object.entries(written).map(([name, version]) => {
-    const component = name as Component;
-    return [component, version === WRITTEN_FOR_ALL[component] ? VERSIONS[component] : version];
-  });
-  return Object.fromEntries(meant) as Record<Component, string>;
-};
-
 export const COMPONENTS = Object.keys(VERSIONS) as Component[];

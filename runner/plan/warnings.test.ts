@@ -24,7 +24,8 @@ for (const [line, expected] of [
   [git('ssh://git@nas.local/srv/apps.git'), /resolve nas\.local/],
   [git('ssh://git@nas/~/apps.git'), /whole path/],
   [git('ssh://git@nas.local.example.org/~me/.local/apps.git'), /^$/],
-  ['versions: { kubernetes: 1.37.2 }', /kubernetes 1\.37\.2 means the book's/],
+  ['versions: { kubernetes: 1.37.2 }', /versions\.kubernetes has no effect.*`format: 2`/],
+  ['format: 2\nversions: { kubernetes: 1.37.2 }', /^$/],
   ['versions: { kubernetes: 1.36.8 }', /^$/],
 ] as const)
   test(`the warnings for ${line}`, () => {

@@ -1,10 +1,10 @@
 /** What a valid plan probably doesn't mean. Earlier editions accepted it, so it isn't refused. */
+import { formatOf, migratePlan, PLAN_FORMAT } from '../migrations/plan.ts';
 import type { PlanIssue } from './issue.ts';
 import type { Plan } from './plan.ts';
 import type { Finding } from './rule.ts';
 import { valueAt } from './shape.ts';
 import { placeOf, readSource } from './source.ts';
-import { COMPONENTS } from './versions.ts';
 
 export function planWarnings(plan: Plan, text: string, file: string): PlanIssue[] {
   const source = readSource(text, file);
@@ -13,7 +13,7 @@ export function planWarnings(plan: Plan, text: string, file: string): PlanIssue[
     ...mailPort(plan),
     ...homeOfRepository(plan),
     ...multicastNames(plan),
-    ...versionsNotHeld(plan, source.data),
+    ...droppedFields(source.data),
   ].map(finding => ({
     ...finding,
     place: placeOf(source, finding.path),
@@ -61,11 +61,9 @@ function multicastNames(plan: Plan): Finding[] {
   });
 }
 
-const versionsNotHeld = ({ versions }: Plan, written: unknown): Finding[] =>
-  COMPONENTS.flatMap(name => {
-    const path = ['versions', name];
-    const named = valueAt(written, path);
-    if (typeof named !== 'string' || named.replace(/^v/, '') === versions[name]) return [];
-    const what = `${name} ${named} means the book's ${versions[name]}, because the first edition wrote that number into every plan`;
-    return [{ path, what, next: 'delete the line. To hold that very version, keep using the first edition' }];
-  });
+const droppedFields = (written: unknown): Finding[] =>
+  migratePlan(written).dropped.map(path => ({
+    path,
+    what: `in a plan of format ${formatOf(written)}, this value of ${path.join('.')} has no effect`,
+    next: `delete the line. To make it count, add the line \`format: ${PLAN_FORMAT}\``,
+  }));

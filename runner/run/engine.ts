@@ -10,6 +10,8 @@ import type { Machine, Size } from '../machine/machine.ts';
 import { machineNamed } from '../machine/named.ts';
 import type { Plan, PlannedMachine } from '../plan/plan.ts';
 import { renderState } from '../plan/render.ts';
+import { assertOwnPlan } from '../state/machines.ts';
+import { openState } from '../state/open.ts';
 import { BOOK_FOLDER, type StatePaths } from '../state.ts';
 import type { ActiveRun } from './active-run.ts';
 import { newVersionRefusal } from './attempt/new-version.ts';
@@ -53,8 +55,10 @@ export interface RunnerOptions {
   patienceMs?: number;
 }
 
-/** Opens the journal, as its only writer: throws state-busy, state-broken or disk-full. */
+/** Opens the journal, as its only writer: throws state-busy, state-broken, disk-full, or plan-invalid. */
 export async function createRunner(options: RunnerOptions): Promise<Runner> {
+  openState(options.paths);
+  assertOwnPlan(options.paths, options.plan);
   const journal = openJournal(options.paths);
   try {
     const hosts = new Hosts(name => options.machines?.(name) ?? machineNamed(name, options.paths));
@@ -101,6 +105,7 @@ export class Engine implements Runner {
 
   setPlan(plan: Plan | null): void {
     const { paths, hosts } = this.#core;
+    assertOwnPlan(paths, plan);
     const changed = renderState(plan, paths, { checkout: BOOK_FOLDER });
     this.#core.setBook(this.#core.book.manifest, plan);
     if (changed.includes(paths.sshConfig)) hosts.closeIdle();

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { parse } from 'yaml';
 import { KfsError } from '../../base/errors.ts';
+import { PLAN_FORMAT } from '../migrations/plan.ts';
 import { createPlan, editPlan, planDigest, savePlan } from '../plan/edit.ts';
 import { parseFinishablePlan } from '../plan/finishable.ts';
 import type { PlanIssue } from '../plan/issue.ts';
@@ -17,6 +18,7 @@ import { Refused } from './refused.ts';
 
 /** What the form begins with: one machine, in a network as most routers make it. */
 const PROPOSAL = `# The plan: one file that describes your cluster. Every field is explained on the Plan page.
+format: ${PLAN_FORMAT}
 name: home
 domain: kfs.home.arpa
 

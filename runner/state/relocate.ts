@@ -12,7 +12,7 @@ const asBytes = (folder: string): string => Buffer.from(folder).toString('latin1
 const literal = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 
 /** What happened stays as it was recorded. A transcript must also keep the length that its timing and digest state. */
-const HISTORY = /\/journal\/(transcripts\/)?[^/]+\.(sqlite(-\w+)?|raw|timing)$/;
+const HISTORY = /\/(journal|transcripts)\/[^/]+\.(sqlite(-\w+)?|raw|timing)$/;
 
 /** In every small text file at or below `paths`, each folder of `moves` becomes its value. One may be inside another. */
 export async function relocate(paths: string[], moves: Record<string, string>): Promise<void> {

@@ -10,6 +10,7 @@ import { renderState } from '../../plan/render.ts';
 import { planJsonSchema } from '../../plan/schema.ts';
 import { VARIABLES } from '../../plan/variables.ts';
 import { planWarnings } from '../../plan/warnings.ts';
+import { assertOwnPlan } from '../../state/machines.ts';
 import { BOOK_FOLDER } from '../../state.ts';
 import { globals, paint } from '../context.ts';
 import { table } from '../terminal/table.ts';
@@ -103,6 +104,7 @@ function registerCheck(parent: Command): void {
       const { paths, json } = globals(command);
       const text = readPlanText(paths.plan);
       const { plan, issues } = parseFinishablePlan(text, paths.plan);
+      assertOwnPlan(paths, plan);
       const warnings = plan ? planWarnings(plan, text, paths.plan) : [];
       if (json)
         printJson({

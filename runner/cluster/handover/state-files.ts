@@ -15,7 +15,7 @@ import { SHARED } from './bundles.ts';
 export const PLAN = 'cluster.yaml';
 /** These directories come back, and so does the plan. */
 export const RETURNED = ['ssh', 'pki', 'os', 'journal'];
-export const SENT = [PLAN, 'admin.kubeconfig', 'newcomer.kubeconfig', 'bin', ...RETURNED];
+export const SENT = [PLAN, 'state.json', 'admin.kubeconfig', 'newcomer.kubeconfig', 'bin', ...RETURNED];
 
 /** Sockets, locks, and boot files with an address in them: each side has its own. */
 export const PER_HOST = [

@@ -45,9 +45,8 @@ test("the plan names a version only if it isn't the book's, and keeps its commen
   }
 });
 
-test('a version that a plan would take for "follow the book" is refused', () => {
-  assert.throws(
-    () => planWith(PLAN, { kubernetes: '1.37.2' }, 'cluster.yaml'),
-    /can't name kubernetes 1\.37\.2/,
-  );
+test('a rollback can name a version that the first edition wrote into all plans', () => {
+  const { text, plan } = planWith(PLAN, { kubernetes: '1.37.2' }, 'cluster.yaml');
+  assert.equal(plan.versions.kubernetes, '1.37.2');
+  assert.match(text, /^format: 2$/m);
 });

@@ -80,13 +80,5 @@ export function planWith(text: string, versions: Versions, file: string): { text
   });
   const { plan, issues, ...edited } = editPlan(text, edits, file);
   if (!plan) throw new PlanError(file, issues);
-  const [name, version] = Object.entries(versions).find(([one, its]) => plan.versions[one] !== its) ?? [];
-  if (name === undefined) return { text: edited.text, plan };
-  throw new KfsError(
-    'refused',
-    `a plan can't name ${name} ${version}: the first edition wrote that into all plans`,
-    {
-      next: 'go back to that edition of the book, and run: kfs run --stale',
-    },
-  );
+  return { text: edited.text, plan };
 }

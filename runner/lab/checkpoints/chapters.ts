@@ -21,6 +21,7 @@ import { Book } from '../../run/cells/subjects.ts';
 import type { Runner, Selection } from '../../run/runner.ts';
 import { relocate } from '../../state/relocate.ts';
 import { BOOK_FOLDER, type StatePaths, statePaths } from '../../state.ts';
+import { assertReplaceable } from '../real-keys.ts';
 import { holdState, stateWithDisks } from '../state.ts';
 import { possibleBeginnings } from './choose.ts';
 import { type ChapterEnd, chapterEnds, endsChapter } from './keys.ts';
@@ -93,6 +94,7 @@ export class ChapterCheckpoints {
 
   /** Nothing else may work with the state folder. */
   async restore(name: string): Promise<void> {
+    assertReplaceable(this.#paths);
     const from = (await this.#all()).find(one => one.name === name)?.about;
     const owner = holdState(this.#paths);
     try {

@@ -16,7 +16,7 @@ import type { Cell, VersionChange } from '../../events.ts';
 import { CellMap } from './cell-map.ts';
 import { exerciseState } from './exercise-state.ts';
 import { differing, type Folded, fold, invalidating, latest } from './fold.ts';
-import { type History, identityByName } from './history.ts';
+import { type History, identityByName, isOpen } from './history.ts';
 import { type Need, needsOf } from './needs.ts';
 import type { Book, CellRef } from './subjects.ts';
 
@@ -125,7 +125,10 @@ export class Cells {
     if (known) return known;
     const { history } = this.#sources;
     const planned = ref.subject === 'workstation' ? 'workstation' : identityByName(ref.subject);
-    const entries = history.entries(ref.step, ref.subject);
+    const all = history.entries(ref.step, ref.subject);
+    const entries = this.#sources.book.isRehearsal(ref.step)
+      ? all.filter(({ run }) => run && isOpen(run))
+      : all;
     return this.#folded.set(ref, fold(entries, history.identity(ref.subject), planned));
   }
 

@@ -63,6 +63,11 @@ export class Book {
     return drill === true && labOnly === true && !ofLab(this.plan);
   }
 
+  /** Whether a step is only for the lab, and the plan has real machines. What it did in a lab then doesn't count. */
+  isRehearsal(id: string): boolean {
+    return this.step(id)?.labOnly === true && this.plan !== null && !ofLab(this.plan);
+  }
+
   /** The steps with this `either`. */
   group(name: string): Step[] {
     return this.#groups.get(name) ?? [];

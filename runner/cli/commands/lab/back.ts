@@ -5,6 +5,7 @@ import { KfsError } from '../../../../base/errors.ts';
 import { compileBook } from '../../../book/compile.ts';
 import { openRunner } from '../../../cluster/open.ts';
 import { ChapterCheckpoints, holdsAgain } from '../../../lab/checkpoints/chapters.ts';
+import { assertReplaceable } from '../../../lab/real-keys.ts';
 import { globals } from '../../context.ts';
 import { tellDue } from '../../terminal/due.ts';
 import { printResult } from '../../terminal/result.ts';
@@ -33,6 +34,7 @@ export function registerBack(lab: Command): void {
         else process.stdout.write(known.map(({ slug, title }) => `${slug.padEnd(32)}  ${title}\n`).join(''));
         return;
       }
+      assertReplaceable(context.paths);
       const end = known.find(({ slug }) => slug === chapter || slug.endsWith(`/${chapter}`));
       const state = end && (await checkpoints.endOf(end.slug));
       if (!end || !state) {

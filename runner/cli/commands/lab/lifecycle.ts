@@ -21,6 +21,7 @@ import {
 import { handedOverSince } from '../../../journal/handover.ts';
 import { trustRestartedPebble } from '../../../lab/acme.ts';
 import { createPlan } from '../../../plan/edit.ts';
+import { assertNotReal } from '../../../state/machines.ts';
 import { type Globals, globals } from '../../context.ts';
 import { printResult } from '../../terminal/result.ts';
 import { printStatus, reporter } from './print.ts';
@@ -94,6 +95,7 @@ async function up({ paths, json }: Globals, flags: UpFlags): Promise<void> {
   const { power, machines, models, image, closed, ...rest } = flags;
   const before = await lab.spec().catch(() => undefined);
   if (!existsSync(paths.plan)) {
+    assertNotReal(paths);
     const sshConfig = relative(dirname(paths.plan), lab.paths.sshConfig);
     const backend = flags.backend ?? before?.settings.backend ?? 'uml';
     createPlan(

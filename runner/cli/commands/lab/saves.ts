@@ -1,6 +1,8 @@
 import type { Command } from 'commander';
 import { Lab } from '../../../../lab/lab.ts';
+import { placesOf } from '../../../../lab/restore.ts';
 import { listSaves } from '../../../../lab/saves.ts';
+import { assertReplaceable } from '../../../lab/real-keys.ts';
 import { holdState, stateWithDisks } from '../../../lab/state.ts';
 import type { StatePaths } from '../../../state.ts';
 import { globals } from '../../context.ts';
@@ -27,9 +29,11 @@ export function registerSaves(lab: Command): void {
     .option('--with <path...>', 'restore the directories and files to these places (same order as in save)')
     .action(async (name: string, flags: { with?: string[] }, command: Command) => {
       const { paths, json } = globals(command);
-      await held(paths, () =>
-        new Lab(paths.lab).restore(name, flags.with, stateWithDisks(paths), reporter(json)),
-      );
+      await held(paths, async () => {
+        const lab = new Lab(paths.lab);
+        assertReplaceable(paths, await placesOf(lab.paths, name, flags.with));
+        await lab.restore(name, flags.with, stateWithDisks(paths), reporter(json));
+      });
       printResult({ json }, { restored: name });
     });
   lab

@@ -1,21 +1,27 @@
 /** `kfs plan init`: asks for what it was not told, and writes the plan. */
-import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { KfsError } from '../../../../base/errors.ts';
 import { replaceFile } from '../../../../base/replace-file.ts';
+import { assertCanLeave, labInTheWay, leaveLab } from '../../../lab/leave.ts';
 import { type Answers, flagOf, missingFlags, parseMachine, planFrom } from '../../../plan/answers.ts';
 import { composePlan, SCHEMA_FILE } from '../../../plan/compose.ts';
-import { createPlan } from '../../../plan/edit.ts';
+import { assertNoPlan, createPlan } from '../../../plan/edit.ts';
 import { parseFinishablePlan } from '../../../plan/finishable.ts';
-import { PlanError, parsePlan, readPlanText } from '../../../plan/load.ts';
+import { PlanError, readPlanText } from '../../../plan/load.ts';
+import { ofLab } from '../../../plan/plan.ts';
 import { renderState } from '../../../plan/render.ts';
 import { planJsonSchema, type WrittenPlan } from '../../../plan/schema.ts';
+import { assertNotReal, validPlanAt } from '../../../state/machines.ts';
 import { BOOK_FOLDER } from '../../../state.ts';
 import { type Globals, globals, paint } from '../../context.ts';
+import { printResult } from '../../terminal/result.ts';
 import { diskNotes, disksInWords } from './disks.ts';
 
 const EXAMPLES = `
+If you began in the lab, the command stops the lab and sets it aside, so that
+your own machines get keys of their own.
+
 Without a terminal, or with --no-ask or --json, the command asks nothing, and
 you must add --subnet and --machine. If this computer has no address in that
 network, you must also add --workstation.
@@ -77,7 +83,8 @@ export function registerInit(parent: Command): void {
     .addHelpText('after', EXAMPLES)
     .action(async (flags: Answers & { ask: boolean }, command: Command) => {
       const context = globals(command);
-      refuseToOverwrite(context.paths.plan);
+      if (Object.keys(flags).length === 1 && hasOwnPlanInLab(context)) return keepPlan(context);
+      refuseToOverwrite(context);
       const asking = flags.ask && !context.json && process.stdin.isTTY && process.stdout.isTTY;
       if (asking) await init(context, await askFor(flags), false);
       else await init(context, complete(flags), true);
@@ -89,26 +96,29 @@ function wholeNumber(text: string): number {
   return Number(text);
 }
 
-function refuseToOverwrite(file: string): void {
-  if (!existsSync(file)) return;
-  const text = readPlanText(file);
-  if (text.trim() === '') return;
-  const { plan } = parsePlan(text, file);
-  const ofLab = plan?.machines.every(({ power }) => power === 'lab');
-  throw new KfsError(
-    'refused',
-    `there is a plan already: ${file}${ofLab ? ", for the lab's machines" : ''}`,
-    {
-      next: ofLab
-        ? 'if you want to use your own machines, move the plan away, delete the lab with `kfs lab down --erase`, and start with `kfs start --no-lab` so that no new lab is prepared'
-        : 'edit the plan and check it with `kfs plan check`, or move it away first',
-    },
-  );
+function refuseToOverwrite({ paths }: Globals): void {
+  if (labInTheWay(paths)) assertCanLeave(paths);
+  else assertNoPlan(paths.plan);
+}
+
+const tell = (line: string): void => void process.stderr.write(`${line}\n`);
+
+/** The reader has already written a plan for real machines, in place of the lab's. */
+function hasOwnPlanInLab({ paths }: Globals): boolean {
+  const plan = validPlanAt(paths.plan);
+  return plan !== undefined && !ofLab(plan) && labInTheWay(paths) === 'keys';
+}
+
+async function keepPlan(context: Globals): Promise<void> {
+  const text = readPlanText(context.paths.plan);
+  await leaveLab(context.paths, tell);
+  createPlan(context.paths.plan, text, 0o644);
+  printResult(context, { plan: context.paths.plan }, `Your plan stays in ${context.paths.plan}.`);
 }
 
 /** As `kfs plan init` does on a terminal. */
 export async function initByAsking(context: Globals): Promise<void> {
-  refuseToOverwrite(context.paths.plan);
+  refuseToOverwrite(context);
   await init(context, await askFor({}), false);
 }
 
@@ -137,6 +147,8 @@ async function init({ paths, json }: Globals, answers: Answers, strict: boolean)
   if (!plan || json) process.stderr.write((answers.machine ?? []).map(diskNotes).join(''));
   if (!plan && strict) throw unusable(written, issues);
   const schema = join(dirname(paths.plan), SCHEMA_FILE);
+  if (ofLab(plan ?? null)) assertNotReal(paths);
+  else await leaveLab(paths, tell);
   createPlan(paths.plan, text, 0o644);
   replaceFile(schema, `${JSON.stringify(planJsonSchema(), null, 2)}\n`, 0o644);
   if (!plan) throw new PlanError(paths.plan, issues);

@@ -12,6 +12,7 @@ export const TRIALS: Trials = {
   'a pod finds no node, and an empty volume of 4 TiB neither holds up a backup nor leaves anything behind':
     largeClaim,
   "a volume that can't be read is marked in the repository": unreadableVolume,
+  'a file that was overwritten just before the snapshot is saved with its new data': lateWrite,
   'a claim comes back from a full target': fullTarget,
   'a restore says that it waits for the target, and SIGTERM ends it': silentTarget,
   'a damaged pack costs one file, and stays reported': damagedPack,
@@ -67,6 +68,24 @@ kfs backup now`);
     /couldn't be read then/,
     /newest complete one is/,
   );
+}
+
+/** `fdatasync` writes a file's data, and its times wait for the journal. So only the busy file looks changed. */
+async function lateWrite(cluster: TestCluster): Promise<string[]> {
+  const said = await cluster.shell(`backup-machine sh -ec '
+  rbd create block/volume.late --size=32 --image-feature=layering,deep-flatten
+  device=$(rbd device map block/volume.late)
+  mkfs.ext4 -q "$device"
+  mount --mkdir --options=commit=600 "$device" /run/late
+  cd /run/late; echo old | tee idle > busy; sync --file-system .'
+kfs backup now
+backup-machine sh -ec 'cd /run/late; touch busy; sync --file-system .
+  for file in idle busy; do echo new | dd of=$file conv=notrunc,fdatasync; done'
+kfs backup now
+backup-machine sh -ec 'umount /run/late; rbd device unmap block/volume.late; rbd rm block/volume.late'
+saved() { backup-machine kfs-restic dump --no-lock --tag=cluster latest "/block/volume.late/$1"; }
+echo "restored: $(saved idle) $(saved busy)"`);
+  return lacking(said, /restored: new new/);
 }
 
 async function fullTarget(cluster: TestCluster): Promise<string[]> {

@@ -23,7 +23,7 @@ const TRIALS: Trials = {
   'one machine takes a backup': takeBackup,
   'a rehearsal brings claims and workloads back, and writes nothing to the backups': rehearse,
   'an empty workstation restores everything onto three blank machines': restoreEverything,
-  'two members of etcd lose their data, and the restore loses nothing': restoreEtcd,
+  "two members of etcd lose their data, and the restore loses nothing but other people's access": restoreEtcd,
 };
 
 export const restoredSuite: Suite = {
@@ -101,11 +101,14 @@ async function restoreEverything(cluster: TestCluster): Promise<string[]> {
 async function restoreEtcd(cluster: TestCluster): Promise<string[]> {
   const { lab } = cluster;
   const refused = await lab.kfs('restore', 'etcd');
+  await cluster.kfs('kubeconfig', '--for=guest', '--namespace=guest');
   await cluster.steps('run', 'restore-etcd-break');
-  await cluster.steps('restore', 'etcd');
+  const restored = await cluster.steps('restore', 'etcd');
   await lab.kubectl('get', 'configmap', 'last-word', '--namespace=book');
   return [
     ...lacking(refused.output, /there is nothing to restore/),
+    ...lacking(restored, /The access of guest-\w+ has ended/),
+    ...lacking(await cluster.kfs('kubeconfig', '--list'), /^(?!.*guest)/s),
     ...(await cluster.changes("etcd's cluster")),
   ];
 }

@@ -45,8 +45,7 @@ const volumeSchema = z.object({
   excluded: z.string().optional(),
 });
 
-const marks = z.record(z.string(), z.string()).nullish();
-const listedSchema = volumeSchema.extend({ labels: marks, annotations: marks });
+const listedSchema = volumeSchema.extend({ annotations: z.record(z.string(), z.string()).nullish() });
 
 /**
  * `partly`: the backup has the volume, but isn't known to have all its files. Then it doesn't count as `saved`.

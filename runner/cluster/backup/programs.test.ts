@@ -35,21 +35,3 @@ test("an interruption doesn't wait for another process that holds the output, as
   const holder = 'echo waiting; for _ in $(seq 60); do sleep 0.5; echo held; done; echo outlived';
   assert.ok(!(await interrupt(t, `setsid --fork sh -c '${holder}'; sleep 60`)).includes('outlived'));
 });
-
-test("a restore suspends Flux only for Flux's own namespaces, and stops if it can't", async t => {
-  const paths = statePaths(testFolder(t));
-  const hostKey = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8g';
-  const fields = [
-    "backup: { target: 'sftp:me@nas:/b' }",
-    'applications: { door: 192.0.2.200, addresses: 192.0.2.201-192.0.2.219 }',
-    `gitops: { repository: 'ssh://git@nas/apps.git', hostKey: ${hostKey}, namespaces: [feeds] }`,
-  ];
-  writeFileSync(paths.plan, `${ONE}${fields.join('\n')}\n`);
-  mkdirSync(paths.bin);
-  writeFileSync(join(paths.bin, 'gitops'), '#!/bin/sh\necho "$1"; false\n', { mode: 0o755 });
-  const told: string[] = [];
-  const programs = new BackupPrograms(paths, { tell: line => told.push(line) });
-  await programs.suspendFluxFor('news');
-  await assert.rejects(programs.suspendFluxFor('feeds'), /Flux isn't suspended/);
-  assert.deepEqual(told, ['suspend']);
-});

@@ -11,7 +11,6 @@ import { BOOK_FOLDER, type StatePaths } from '../../state.ts';
 const INSTALLED_BY = {
   'backup-machine': 'living-with-it/backups',
   'restore-claim': 'living-with-it/restoring',
-  gitops: 'living-with-it/gitops',
 };
 
 export type Command = [program: keyof typeof INSTALLED_BY, ...words: string[]];
@@ -44,7 +43,6 @@ export class BackupPrograms {
   readonly #paths: StatePaths;
   readonly #env: Record<string, string>;
   readonly #output: Output;
-  readonly #ofFlux: string[];
 
   constructor(paths: StatePaths, output: Output) {
     const plan = loadPlan(paths.plan);
@@ -55,7 +53,6 @@ export class BackupPrograms {
     this.#paths = paths;
     this.#env = environmentFor(plan, paths, 'workstation', { checkout: BOOK_FOLDER });
     this.#output = output;
-    this.#ofFlux = plan.gitops?.namespaces ?? [];
   }
 
   /** Throws unless the command's step has run. */
@@ -85,13 +82,6 @@ export class BackupPrograms {
       buffer: false,
     });
     this.#assertSuccess(ended, failure);
-  }
-
-  /** Flux would scale a stopped application up again, and create its missing PVC empty. */
-  async suspendFluxFor(namespace: string): Promise<void> {
-    if (!this.#ofFlux.includes(namespace) || !existsSync(join(this.#paths.bin, 'gitops'))) return;
-    const next = 'run `gitops suspend`, and then the same command again';
-    await this.run(['gitops', 'suspend'], new KfsError('step-failed', "Flux isn't suspended", { next }));
   }
 
   /** What a quick command of restic prints. It takes no lock, so it also works while the target is full. */

@@ -26,8 +26,8 @@ hooks:
 procedures:
   restore-etcd:
     [restore-etcd-needed, restore-api-stop, restore-etcd-stop, restore-etcd-choose, restore-etcd-members,
-     restore-etcd-start, restore-people, restore-flux, restore-api-start, restore-nodes, node-planned,
-     restore-kubelets, restore-ready, node-routes-access, backup-rights, alerts-rights]
+     restore-etcd-start, restore-people, restore-flux, restore-trash, restore-api-start, restore-nodes,
+     node-planned, restore-kubelets, restore-ready, node-routes-access, backup-rights, alerts-rights]
   replace-login-key:
     [theft-login-create, theft-login-add, theft-login-switch, theft-login-only, os-reader-key, os-config, backup-keys]
   renew:

@@ -44,6 +44,7 @@ test('a restore that has rebuilt the members continues, and finishes without a w
     ...onAll('restore-etcd-needed', 'restore-api-stop', 'restore-etcd-stop', 'restore-etcd-members'),
     ...onAll('restore-etcd-start', 'restore-people', 'restore-flux', 'restore-api-start', 'restore-kubelets'),
     'restore-etcd-choose workstation',
+    'restore-trash workstation',
     'restore-nodes workstation',
     'restore-ready workstation',
   ]);

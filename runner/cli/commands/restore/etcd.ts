@@ -1,20 +1,25 @@
 /** `kfs restore etcd`: rebuilds etcd from its newest copy, after it has lost its majority. */
 
 import type { Command } from 'commander';
+import { bookKubectl } from '../../../cluster/access/kubectl.ts';
 import { chooseBackup } from '../../../cluster/backup/catalog.ts';
 import { STEPS } from '../../../cluster/known-steps.ts';
 import { clearEndedAccess } from '../../../cluster/restore/access.ts';
 import { unreachedWorkers } from '../../../cluster/restore/etcd.ts';
+import { assertVolumesExist } from '../../../cluster/restore/volumes.ts';
 import { chooseForSteps } from '../../../cluster/restore/workstation.ts';
+import { findTrash } from '../../../cluster/undo/trash.ts';
 import { loadPlan } from '../../../plan/load.ts';
 import { globals, teller } from '../../context.ts';
 import { type ProcedureFlags, runCommand, withProcedureOptions } from '../../procedure.ts';
+import { interruptible } from '../../terminal/interruptible.ts';
 import { openSession, warnIfIncomplete } from '../backup/session.ts';
 
 const HELP = `
 All machines with the role etcd or control must be on. A worker that is down is
 skipped. The command refuses while etcd works, keeps the former data, and leaves
-the volumes as they are. Other people need new kubeconfigs afterward.`;
+the volumes as they are. Other people need new kubeconfigs afterward.
+The exit code is 1 if a PVC of that copy has lost its volume since.`;
 
 const AFTER_REFUSAL =
   'this attempt has changed nothing. If etcd works, see kfs health, and if an earlier attempt stopped the API servers, start them: kfs run restore-api-start. Otherwise, correct the cause, and run the same command again';
@@ -45,5 +50,9 @@ export function registerEtcd(restore: Command): void {
         teller(context)(
           `${name} is down, so the restore skipped it. When it's back, run: kfs run restore-kubelets --on ${name}`,
         );
+      await interruptible(async signal => {
+        const trash = await findTrash(loadPlan(context.paths.plan), context.paths, signal);
+        if (trash) await assertVolumesExist(bookKubectl(context.paths), trash);
+      });
     });
 }

@@ -103,3 +103,16 @@ test('other devices reach only published ports, and pods neither the registry no
     EXPECTED,
   );
 });
+
+test('a new OSD is encrypted, on a disk and on a partition that an interrupted run has left unlocked', async () => {
+  const seen = await onMachine(
+    `stand_in ceph 'case $* in *fsid) echo id;; *) echo "{\\"osds\\":[]}";; esac'
+stand_in ceph-volume 'case $2 in list) echo {};; create) echo "$2 $3";; esac'
+stand_in lsblk 'case $* in *TYPE,NAME*) printf "part sda8\\nlvm osd\\ncrypt left\\n";; esac'
+for program in pvs wipefs udevadm realpath; do stand_in $program :; done
+stand_in cryptsetup 'echo "$*"'
+${steps('ceph-osd')}`,
+    { KFS_DATA_DISKS: '/dev/disk/by-serial/S1 /dev/disk/by-partlabel/osd' },
+  );
+  assert.deepEqual(seen, ['create --dmcrypt', 'close -- left', 'create --dmcrypt']);
+});

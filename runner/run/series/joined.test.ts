@@ -22,6 +22,7 @@ const MUST_KNOW = [
   'trust-services workstation',
   'trust-ssh workstation',
   'etcd-alone n1',
+  'base-registry-firewall n1',
   'ceph-conf n1',
   'ceph-alone n1',
   'ceph-settings n1',
@@ -31,6 +32,7 @@ const MUST_KNOW = [
   'node-token workstation',
   'node-planned workstation',
   'node-approver n1',
+  'node-firewall n1',
   'node-dns workstation',
   'shutdown-unit n1',
 ];

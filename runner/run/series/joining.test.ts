@@ -65,7 +65,10 @@ test('a worker gets what the other machines have, and no finished machine is tou
   assert.ok(!cells.includes('os-stick workstation'), 'no person is there who would use a stick');
   assert.ok(!cells.includes('scale-gone workstation'), 'an event of the past is over');
   const others = cells.filter(cell => !cell.endsWith(' n4') && !cell.endsWith(' workstation'));
-  assert.ok(others.length < 12, others.join(', '));
+  const isFirewall = (cell: string) => /^(base-registry|node)-firewall /.test(cell);
+  assert.equal(others.filter(isFirewall).length, 6, 'the three machines let the new one in');
+  assert.ok(cells.indexOf('base-registry-firewall n3') < cells.indexOf('base-pause n4'));
+  assert.ok(others.filter(cell => !isFirewall(cell)).length < 12, others.join(', '));
 });
 
 test('a stick that could not be made holds up no machine that installed itself, and nobody is asked to install another', () => {

@@ -114,9 +114,12 @@ async function claim(name: string, flags: ClaimFlags, command: Command) {
     new KfsError('step-failed', `${name} is restored as ${to}, except for ${files}`, {
       next: 'look for them in an older backup: kfs restore file --from ID',
     });
+  await interruptible(async signal => {
+    const [session, namespace] = [openUndo(command, signal), name.split('/')[0]!];
+    await session.api(namespace).assertExists();
+    if (flags.replace && !dryRun) await session.suspendFluxFor(namespace);
+  });
   if (!dryRun) {
-    if (flags.replace)
-      await interruptible(signal => openUndo(command, signal).suspendFluxFor(name.split('/')[0]!));
     await programs.run(program, status => (status === FILES_LOST ? loss('the lost files above') : failure));
     const list = backup.report ? ` (backup-machine kfs-restic dump --no-lock ${backup.report} /lacks)` : '';
     if (partly) throw loss(`the files that the backup lacks${list}`);

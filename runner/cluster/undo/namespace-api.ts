@@ -46,6 +46,13 @@ export class NamespaceApi {
     return (await this.list(type, named(name)))[0];
   }
 
+  async assertExists(): Promise<void> {
+    if (await this.find('Namespace', this.name)) return;
+    throw new KfsError('refused', `there is no namespace ${this.name}`, {
+      next: `if you have deleted it: kfs restore namespace ${this.name}`,
+    });
+  }
+
   /** Today's objects of the same types as these, by `keyOf`. */
   async like(objects: KubeObject[]): Promise<Map<string, KubeObject>> {
     const types = [...new Set(objects.map(typeOf))];

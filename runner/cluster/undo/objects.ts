@@ -115,10 +115,11 @@ export const withNewAddress = (service: KubeObject): KubeObject => ({
   spec: without(service.spec, /^clusterIPs?$/),
 });
 
-/** An installer has created this Secret again, with another password. */
+/** An installer has created this Secret again, with another password. The exceptions change by themselves. */
 export const differs = (former: KubeObject, now: KubeObject): boolean =>
   typeOf(former) === 'Secret' &&
-  former.type !== TOKEN &&
+  !former.metadata.ownerReferences &&
+  ![TOKEN, 'helm.sh/release.v1'].includes(String(former.type)) &&
   JSON.stringify(former.data) !== JSON.stringify(now.data);
 
 export const isUnfinished = ({ metadata }: KubeObject): boolean =>

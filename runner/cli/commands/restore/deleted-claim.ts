@@ -37,15 +37,12 @@ export async function restoreDeleted(
   if (!parts) return false;
   const [namespace, name] = parts;
   const session = openUndo(command, signal);
-  const api = session.api(namespace);
-  if (!(await api.find('Namespace', namespace)))
-    throw new KfsError('refused', `there is no namespace ${namespace}`, {
-      next: `if you have deleted it: kfs restore namespace ${namespace}`,
-    });
   const trash = (from === undefined || isAsked) && (await session.trash());
   if (isAsked) requireTrash(trash || undefined);
   if (!trash) return false;
 
+  const api = session.api(namespace);
+  await api.assertExists();
   const target = replace ? name : `${name}-restored`;
   await awaitTrashing(api, name);
   const note = await findDeleted(api, await trash.contents(), name, target);

@@ -47,6 +47,8 @@ test("a series that Apple's devices accept lasts as long as the CA, and each par
     const series = pems.map(pem => new X509Certificate(pem));
     assert.ok(series[0]!.validFromDate < now);
     assert.equal(new Set(series.map(({ serialNumber }) => serialNumber)).size, series.length);
+    // The book names each after its day.
+    assert.equal(new Set(series.map(one => one.validToDate.toDateString())).size, series.length);
     for (const [index, one] of series.entries()) {
       assert.ok(one.verify(ca.publicKey) && one.checkHost(`news.${domain}`));
       assert.ok(+one.validToDate - +one.validFromDate <= 825 * DAY);

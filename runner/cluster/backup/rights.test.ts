@@ -41,7 +41,7 @@ test('an upgrade seals the passphrase before it installs the script that needs t
   await older.run({ what: [] });
   const { core } = older.under(plan, manifest);
   const work = workOf(core.book, core.cells(), [], true).map(keyOf);
-  assert.deepEqual(among(work, ...added, 'backup-unit'), [
+  assert.deepEqual(among(work, ...added, 'backup-protected', 'backup-unit'), [
     'backup-envelope workstation',
     ...onFirst(['backup-append-only', 'backup-unit']),
   ]);

@@ -98,8 +98,10 @@ export async function createCli(only?: string, json = false): Promise<Command> {
   for (const command of await Promise.all(wanted.map(([, load]) => load()))) command.register(cli);
   for (const command of cli.commands.filter(command => !WITHOUT_STATE.includes(command.name())))
     command
-      .hook('preAction', async () => (await import('./open-state.ts')).beforeCommand(command))
-      .hook('postAction', async () => (await import('./open-state.ts')).afterCommand(command));
+      .hook('preAction', async (_, action) =>
+        (await import('./open-state.ts')).beforeCommand(command, action),
+      )
+      .hook('postAction', async (_, action) => (await import('./open-state.ts')).openFor(action));
   for (const command of cli.commands.filter(command => RUN_STEPS.includes(command.name())))
     command.hook('preAction', async () => (await import('./commands/software/tools.ts')).borrowForSteps());
   exitWithCodes(cli);

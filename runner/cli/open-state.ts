@@ -1,5 +1,6 @@
 /** Opens the state directory around every command that uses it. */
 import type { Command } from 'commander';
+import { readAbout } from '../state/about.ts';
 import { assertOwnPlan, validPlanAt } from '../state/machines.ts';
 import { openState } from '../state/open.ts';
 import { globals } from './context.ts';
@@ -9,11 +10,16 @@ const WITH_ANY_PLAN = ['start', 'stop', 'plan', 'lab', 'software', 'mirror'];
 
 const tell = (line: string): void => void process.stderr.write(`kfs: ${line}\n`);
 
-export function beforeCommand(command: Command): void {
-  const { paths } = globals(command);
-  openState(paths, tell);
-  if (!WITH_ANY_PLAN.includes(command.name())) assertOwnPlan(paths, validPlanAt(paths.plan));
+/** Also after the command, which may have created or restored keys. A dry run reads the directory as it is. */
+export function openFor(action: Command): void {
+  const { paths } = globals(action);
+  if (action.optsWithGlobals().dryRun) readAbout(paths);
+  else openState(paths, tell);
 }
 
-/** The command may have created or restored keys. */
-export const afterCommand = (command: Command): void => openState(globals(command).paths, tell);
+/** `action` is the command itself, or its subcommand. */
+export function beforeCommand(command: Command, action: Command): void {
+  openFor(action);
+  const { paths } = globals(action);
+  if (!WITH_ANY_PLAN.includes(command.name())) assertOwnPlan(paths, validPlanAt(paths.plan));
+}

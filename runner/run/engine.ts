@@ -11,7 +11,6 @@ import { machineNamed } from '../machine/named.ts';
 import type { Plan, PlannedMachine } from '../plan/plan.ts';
 import { renderState } from '../plan/render.ts';
 import { assertOwnPlan } from '../state/machines.ts';
-import { openState } from '../state/open.ts';
 import { BOOK_FOLDER, type StatePaths } from '../state.ts';
 import type { ActiveRun } from './active-run.ts';
 import { newVersionRefusal } from './attempt/new-version.ts';
@@ -57,7 +56,6 @@ export interface RunnerOptions {
 
 /** Opens the journal, as its only writer: throws state-busy, state-broken, disk-full, or plan-invalid. */
 export async function createRunner(options: RunnerOptions): Promise<Runner> {
-  openState(options.paths);
   assertOwnPlan(options.paths, options.plan);
   const journal = openJournal(options.paths);
   try {

@@ -65,10 +65,10 @@ export function mayBeReal(paths: StatePaths): boolean {
 
 export const OTHER_DIRECTORY = 'give the lab a state directory of its own: kfs --state DIR lab up';
 
-/** Throws plan-invalid if the plan is for the other kind of machines. */
+/** Throws plan-invalid if the plan is for the other kind of machines, and state-broken for a newer directory. */
 export function assertOwnPlan(paths: StatePaths, plan: Plan | null | undefined): void {
-  if (!plan) return;
   const machines = machinesOf(paths);
+  if (!plan) return;
   if (machines === 'lab' && !ofLab(plan))
     throw new KfsError('plan-invalid', `the plan has real machines, but ${paths.root} has a lab's keys`, {
       next: 'set the lab aside, and begin with new keys: kfs plan init',

@@ -100,6 +100,7 @@ test('the engine takes no plan for the other kind of machines, at its start or l
   ] as const) {
     const paths = thaw(t);
     setPower(paths, own);
+    openState(paths);
     const runner = await createRunner({ manifest, plan: loadPlan(paths.plan), paths });
     setPower(paths, other);
     const plan = loadPlan(paths.plan);

@@ -1,4 +1,4 @@
-/** The one place that brings a state directory up to date. The command line and the engine both begin here. */
+/** The one place that brings a state directory up to date. Every command begins here, except a dry run. */
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { withLockSync } from '../../base/lock.ts';

@@ -19,6 +19,7 @@ import { dueFrom } from '../../pki/lifetime.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { Book } from '../../run/cells/subjects.ts';
 import type { Runner, Selection } from '../../run/runner.ts';
+import { openState } from '../../state/open.ts';
 import { relocate } from '../../state/relocate.ts';
 import { BOOK_FOLDER, type StatePaths, statePaths } from '../../state.ts';
 import { assertReplaceable } from '../real-keys.ts';
@@ -104,6 +105,7 @@ export class ChapterCheckpoints {
     } finally {
       owner.release();
     }
+    openState(this.#paths);
     // The plan of then may have other machines than the lab has now.
     const plan = await readPlan(this.#paths.plan);
     await this.#lab.up({ plan });

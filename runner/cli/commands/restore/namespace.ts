@@ -106,7 +106,7 @@ function planText(name: string, { source, wanted, missing, volumes, losses, othe
     ...losses.map(loss => `Not restored: ${loss}.\n`),
     ...others.map(
       other =>
-        `The trash also has ${claimOf(other)}, of ${utc(other.time)}. To get it, use kfs restore claim.\n`,
+        `The trash also has ${claimOf(other)}, of ${utc(other.time)}. To get it, name an older copy with --from, or use kfs restore claim.\n`,
     ),
   ].join('');
 }

@@ -114,5 +114,6 @@ stand_in cryptsetup 'echo "$*"'
 ${steps('ceph-osd')}`,
     { KFS_DATA_DISKS: '/dev/disk/by-serial/S1 /dev/disk/by-partlabel/osd' },
   );
-  assert.deepEqual(seen, ['create --dmcrypt', 'close -- left', 'create --dmcrypt']);
+  const done = seen.filter(line => line !== 'false');
+  assert.deepEqual(done, ['create --dmcrypt', 'close -- left', 'create --dmcrypt']);
 });

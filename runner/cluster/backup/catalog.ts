@@ -122,9 +122,8 @@ export async function contentsOf(repository: Repository, backup: Backup): Promis
   });
 }
 
-/** A sentence, if the backup lacks something that it should have. */
+/** A sentence, if the backup lacks something. Up to 1.1.0, a report said `complete` without a volume, too. */
 export async function flawOf(repository: Repository, backup: Backup): Promise<string | undefined> {
-  if (backup.complete) return undefined;
   const lacks = await lacksOf(repository, backup);
   if (!lacks) return `the backup ${backup.id} counts as incomplete: it was cut off, or has been repaired`;
   const claims = (await contentsOf(repository, backup))

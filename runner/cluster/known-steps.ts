@@ -59,6 +59,7 @@ export const STEPS = {
     rollBack: 'upgrade-os-back',
     boot: 'upgrade-os-try',
   },
+  backup: { keys: 'backup-keys' },
   shutdown: { unit: 'shutdown-unit' },
   /** From each of these steps on, `kfs health` expects that part of the cluster. */
   health: {

@@ -6,6 +6,7 @@ import { type CellRef, keyOf } from '../../run/cells/subjects.ts';
 import type { Runner, Selection } from '../../run/runner.ts';
 import { inRounds, type Obstacle, obstacleIn, obstacleInWords, type Round } from '../../run/series/rounds.ts';
 import type { StatePaths } from '../../state.ts';
+import { whereKeysAllow } from '../backup/keys.ts';
 import { Absent } from './absent.ts';
 import type { Reach } from './answering.ts';
 import { Arrivals } from './arrivals.ts';
@@ -166,9 +167,8 @@ export class Newcomers {
     const unsubscribe = runner.subscribe(({ type }) =>
       type === 'run.finished' ? lookForDuplicate() : undefined,
     );
-    const obstacle = await inRounds(runner, () => runner.joining(names, absent), round, absent).finally(
-      unsubscribe,
-    );
+    const left = () => whereKeysAllow(runner.joining(names, absent), paths);
+    const obstacle = await inRounds(runner, left, round, absent).finally(unsubscribe);
     return duplicate ?? obstacle;
   }
 }

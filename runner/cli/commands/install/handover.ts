@@ -1,6 +1,7 @@
 /** `kfs install away` and `back`: the cluster installs new machines while the workstation is off. */
 import type { Command } from 'commander';
 import { handedOverSince } from '../../../journal/handover.ts';
+import { loadPlan } from '../../../plan/load.ts';
 import type { StatePaths } from '../../../state.ts';
 import { globals, teller } from '../../context.ts';
 
@@ -22,7 +23,16 @@ export function register(install: Command): void {
     )
     .action(async (flags: { withoutCluster?: boolean }, command: Command) => {
       const { takeBack, takeBackWithoutCluster } = await transfer();
-      await report(command, flags.withoutCluster ? takeBackWithoutCluster : takeBack);
+      await report(command, async (paths, tell) => {
+        if (flags.withoutCluster) return takeBackWithoutCluster(paths, tell);
+        await takeBack(paths, tell);
+        if (!loadPlan(paths.plan).backup) return;
+        const { openOrAttach } = await import('../../../cluster/open.ts');
+        const { saveKeysIfStale } = await import('../../../cluster/backup/keys.ts');
+        const runner = await openOrAttach(globals(command));
+        const line = await saveKeysIfStale(runner).finally(() => runner.close());
+        if (line) tell(line);
+      });
     });
 }
 

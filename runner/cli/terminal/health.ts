@@ -14,12 +14,14 @@ export function healthText(health: Health, verbose: boolean): string {
   const { verdict, headline, machines, parts, faults, warnings, at } = health;
   const width = Math.max(...parts.map(({ title }) => title.length));
   const sections = [
-    [`${verdict === 'well' ? GOOD() : verdict === 'unwell' ? BAD() : NONE()} ${paint('bold', headline)}`],
+    [
+      `${health.attention ? WARN() : verdict === 'well' ? GOOD() : verdict === 'unwell' ? BAD() : NONE()} ${paint('bold', headline)}`,
+    ],
+    faults.flatMap(fault => findingLines(BAD(), fault)),
+    warnings.flatMap(warning => findingLines(WARN(), warning)),
     machineTable(machines),
     ...(verbose ? machines.map(details) : []),
     parts.flatMap(part => partLines(part, width, at)),
-    faults.flatMap(fault => findingLines(BAD(), fault)),
-    warnings.flatMap(warning => findingLines(WARN(), warning)),
   ];
   return `${sections.flatMap(lines => (lines.length > 0 ? [lines.join('\n')] : [])).join('\n\n')}\n`;
 }
@@ -29,15 +31,19 @@ export function changeLine({ at, text, tone }: Change): string {
   return `${paint('dim', new Date(at).toLocaleTimeString('en-GB'))} ${sign} ${text}`;
 }
 
+/** Ceph and Kubernetes take most of a minute to notice a dead machine. */
+const was = (isOld: boolean): string => (isOld ? 'was ' : '');
+
 const COLUMNS: Record<string, (machine: MachineHealth) => string | undefined> = {
   MACHINE: ({ name }) => name,
   ADDRESS: ({ address, hasApiAddress }) => (hasApiAddress ? `${address} +API` : address),
   STATE: ({ state, joining }) => (joining ? 'joining' : STATES[state]),
   ROLES: ({ roles }) => roles.join(','),
   ETCD: ({ state, etcd }) => (state === 'answers' ? etcd : undefined),
-  DISKS: ({ ceph }) =>
-    ceph?.disks[0] && `${ceph.disks.filter(({ up }) => up).length}/${ceph.disks.length} up`,
-  NODE: ({ node }) => node?.status,
+  DISKS: ({ state, ceph }) =>
+    ceph?.disks[0] &&
+    `${was(state === 'silent' && ceph.disks.some(({ up }) => up))}${ceph.disks.filter(({ up }) => up).length}/${ceph.disks.length} up`,
+  NODE: ({ state, node }) => node && was(state === 'silent' && node.ready) + node.status,
   PODS: ({ node }) => node && String(node.pods.length),
   TESTS: ({ state, status }) =>
     state === 'answers' && status

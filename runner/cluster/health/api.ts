@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { get, type IncomingMessage } from 'node:http';
 import { join } from 'node:path';
-import { json } from 'node:stream/consumers';
+import { json, text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { connect } from 'node:tls';
 import { createGunzip } from 'node:zlib';
@@ -27,7 +27,16 @@ const kubeconfig = z.object({
 /** With this, the server sends the columns of `kubectl get`. */
 const TABLE = 'application/json;as=Table;g=meta.k8s.io;v=v1';
 
-export async function getTable(machine: Machine, paths: StatePaths, path: string, signal: AbortSignal) {
+type Request = [machine: Machine, paths: StatePaths, path: string, signal: AbortSignal];
+export const getTable = (...request: Request) => read(json, TABLE, ...request);
+export const getObject = (...request: Request) => read(json, 'application/json', ...request);
+export const getText = (...request: Request) => read(text, '*/*', ...request);
+
+async function read<T>(
+  consume: (body: AsyncIterable<Buffer>) => Promise<T>,
+  accept: string,
+  ...[machine, paths, path, signal]: Request
+): Promise<T> {
   const { port, ...identity } = readKubeconfig(kubeconfigFile(paths));
   const tunnel = await machine.tunnel(port);
   const socket = connect({ socket: tunnel, ...identity });
@@ -36,7 +45,7 @@ export async function getTable(machine: Machine, paths: StatePaths, path: string
       host: identity.servername,
       port,
       path,
-      headers: { accept: TABLE, 'accept-encoding': 'gzip' },
+      headers: { accept, 'accept-encoding': 'gzip' },
       signal,
     };
     const request = get({ ...options, createConnection: () => socket }).on('error', () => {});
@@ -44,7 +53,7 @@ export async function getTable(machine: Machine, paths: StatePaths, path: string
     if (response.statusCode !== 200)
       throw new Error(`the API server returns ${response.statusCode} ${response.statusMessage}`);
     const isCompressed = response.headers['content-encoding'] === 'gzip';
-    return await (isCompressed ? pipeline(response, createGunzip(), json) : json(response));
+    return await (isCompressed ? pipeline(response, createGunzip(), consume) : consume(response));
   } finally {
     socket.on('error', () => {}).destroy();
     tunnel.on('error', () => {}).destroy();

@@ -111,15 +111,12 @@ test('details warn, and only kfs-status decides', () => {
   );
 });
 
-test('with the API down, its last answer stays with its age, and the other parts go on', () => {
+test('with the API down, it says when it last responded, and the other parts go on', () => {
   const seen = wellCluster();
   Object.assign(seen.kubernetes, { at: NOW - 9000, problem: new Error('refused') });
   const health = assess(seen);
   assert.partialDeepStrictEqual(part(health, 'kubernetes'), { state: 'attention', asOf: NOW - 9000 });
-  assert.deepEqual(part(health, 'kubernetes').lines.slice(0, 2), [
-    'No API server responds.',
-    '3 of 3 nodes ready.',
-  ]);
+  assert.deepEqual(part(health, 'kubernetes').lines, ['No API server responds.']);
   assert.equal(part(health, 'ceph').state, 'ok');
 });
 

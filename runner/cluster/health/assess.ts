@@ -2,8 +2,11 @@
 import { faultsOf } from './faults.ts';
 import { historyOf } from './history.ts';
 import { machineHealth } from './machines.ts';
-import type { Finding, Health, MachineHealth } from './model.ts';
+import type { Finding, Health, MachineHealth, Pod } from './model.ts';
+import { PAGES } from './pages.ts';
 import { partsOf } from './parts.ts';
+import { ailingPods, podFindings } from './pods.ts';
+import { isCurrent } from './reading.ts';
 import { hasCurrentStatus, type Seen } from './seen.ts';
 import { warningsOf } from './warnings.ts';
 import { count, listed } from './words.ts';
@@ -14,16 +17,43 @@ export function assess(seen: Seen): Health {
   const parts = partsOf(seen, machines);
   const faults = faultsOf(seen, machines);
   const history = historyOf(seen.plan, machines);
+  const pods = isCurrent(seen.kubernetes, seen.now)
+    ? ailingPods(seen.kubernetes.value?.pods ?? [], machines)
+    : [];
+  const { verdict, headline } = verdictOf(seen, machines, faults);
+  const concerns = concernsOf(seen, pods);
   return {
     at: seen.now,
     name,
     network: { subnet: network.subnet, router: network.router, api: api.address },
-    ...verdictOf(seen, machines, faults),
+    verdict,
+    headline: (verdict === 'unwell' ? [headline, ...concerns] : [...concerns, headline]).join(' '),
+    attention: verdict === 'well' && concerns.length > 0,
+    readAt: { ceph: seen.ceph.at, kubernetes: seen.kubernetes.at },
     ...{ machines, parts, faults },
-    warnings: warningsOf(seen, machines, parts, faults),
+    warnings: [...exerciseOf(seen), ...podFindings(pods), ...warningsOf(seen, machines, parts, faults)],
     ...(history.length > 0 && { history }),
     changes: [],
   };
+}
+
+/** What no test of a machine shows, but a green headline would hide. */
+function concernsOf({ workstation, kubernetes }: Seen, pods: Pod[]): string[] {
+  const failing = pods.filter(({ problem }) => problem).length;
+  return [
+    workstation.exercise && 'An exercise is open.',
+    kubernetes.problem && 'No API server responds.',
+    failing > 0 && `${count(failing, 'pod fails', 'pods fail')}.`,
+    pods.length > failing && `${count(pods.length - failing, 'pod isn’t', 'pods aren’t')} ready.`,
+  ].filter(sentence => typeof sentence === 'string');
+}
+
+function exerciseOf({ workstation: { exercise } }: Seen): Finding[] {
+  if (!exercise) return [];
+  const next = `Fix the cause and run \`kfs exercise check ${exercise}\`, or give up with \`kfs exercise solve ${exercise}\`.`;
+  return [
+    { text: `The exercise ${exercise} has broken the cluster on purpose`, next, cure: PAGES.exercises },
+  ];
 }
 
 /** Machines that haven't failed, but still owe an answer or the result of `kfs-status`. */

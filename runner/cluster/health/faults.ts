@@ -33,16 +33,27 @@ function faultsOfMachine(seen: Seen, machine: MachineHealth, named: Set<string>)
   }));
 }
 
+/** Why a machine of the lab can't respond, if the lab knows. */
+export function unplugged(
+  name: string,
+  lab: MachineHealth['lab'],
+): Pick<Finding, 'text' | 'next'> | undefined {
+  if (lab?.power === 'off')
+    return { text: `${name} is off`, next: `Switch it on: \`kfs lab power ${name} on\`.` };
+  if (lab?.power === 'frozen')
+    return { text: `${name} is frozen`, next: `Thaw it: \`kfs lab power ${name} thaw\`.` };
+  if (lab?.cable !== 'out') return undefined;
+  return { text: `${name}’s cable is unplugged`, next: `Plug it in: \`kfs lab cable ${name} in\`.` };
+}
+
 function silence({ machines, plan }: Seen, { name, lab }: MachineHealth): Omit<Finding, 'machine'> {
   const found = (text: string, next: string, cure = isUnplugged(lab) ? PAGES.drills : PAGES.machine) => ({
     text,
     next,
     cure,
   });
-  if (lab?.power === 'off') return found(`${name} is off`, `Switch it on: \`kfs lab power ${name} on\`.`);
-  if (lab?.power === 'frozen') return found(`${name} is frozen`, `Thaw it: \`kfs lab power ${name} thaw\`.`);
-  if (lab?.cable === 'out')
-    return found(`${name}’s cable is unplugged`, `Plug it in: \`kfs lab cable ${name} in\`.`);
+  const off = unplugged(name, lab);
+  if (off) return found(off.text, off.next);
   const problem = machines.get(name)?.pulse.problem;
   if (problem instanceof KfsError && problem.code !== 'machine-unreachable')
     return found(plain(problem.message), problem.next ?? `Log in to ${name} yourself.`);

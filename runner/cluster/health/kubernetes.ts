@@ -5,6 +5,7 @@ import type { StatePaths } from '../../state.ts';
 import { getTable } from './api.ts';
 import { irreplaceableNodes } from './capacity.ts';
 import type { Pod } from './model.ts';
+import { problemOf } from './pods.ts';
 import { plain, plainText } from './words.ts';
 
 export const API_LIMIT_MS = 8000;
@@ -83,17 +84,20 @@ export function parseKubernetes(nodes: unknown, pods: unknown): Kubernetes {
         versions: { kubelet: cell('Version'), ...(runtime && version && { [runtime]: version }) },
       };
     }),
-    pods: podRows.map(({ name, namespace, cell }) => ({
+    pods: podRows.map(({ name, namespace, cell, object }) => ({
       namespace,
       name,
       status: cell('Status'),
       ready: cell('Status') === 'Running' && /^(\d+)\/\1$/.test(cell('Ready')),
+      ...withProblem(problemOf(object.status, cell)),
       ...(cell('Node') !== '<none>' && { node: cell('Node') }),
     })),
   };
 }
 
-function rowsOf(answer: unknown) {
+const withProblem = (problem: Pod['problem']) => problem && { problem };
+
+export function rowsOf(answer: unknown) {
   const { columnDefinitions, rows } = table.parse(answer);
   const columns = columnDefinitions.map(({ name }) => name);
   return (rows ?? []).map(({ cells, conditions, object }) => ({

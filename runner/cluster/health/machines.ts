@@ -1,7 +1,8 @@
 /** Each machine of the plan, from what it has said itself and what the others say about it. */
 import type { PlannedMachine } from '../../plan/plan.ts';
 import type { MachineHealth } from './model.ts';
-import { isUnplugged, reachOf, type Seen } from './seen.ts';
+import { byUrgency } from './pods.ts';
+import { hasCurrentStatus, isUnplugged, reachOf, type Seen } from './seen.ts';
 
 export function machineHealth(seen: Seen, planned: PlannedMachine): MachineHealth {
   const { name, address, roles } = planned;
@@ -11,6 +12,7 @@ export function machineHealth(seen: Seen, planned: PlannedMachine): MachineHealt
   const ceph = cephOf(seen, name);
   const node = seen.kubernetes.value?.nodes.find(node => node.name === name);
   const hasAddress = state === 'answers' && pulse?.value?.addresses.includes(seen.plan.api.address);
+  const isOld = status !== undefined && (state === 'silent' || !hasCurrentStatus(seen.machines.get(name)!));
   return {
     ...{ name, address, roles, state },
     ...(state === 'silent' && pulse?.at !== undefined && { heardAt: pulse.at }),
@@ -21,7 +23,7 @@ export function machineHealth(seen: Seen, planned: PlannedMachine): MachineHealt
     ...(pulse?.value?.etcd && { etcd: pulse.value.etcd }),
     ...(ceph && { ceph }),
     ...(node && { node: { ready: node.ready, status: node.status, pods: podsOn(seen, name) } }),
-    ...(status?.value && { status: { at: status.at!, rows: status.value } }),
+    ...(status?.value && { status: { at: status.at!, rows: status.value, ...(isOld && { isOld }) } }),
   };
 }
 
@@ -45,4 +47,7 @@ function cephOf({ ceph: { value } }: Seen, name: string): MachineHealth['ceph'] 
 }
 
 const podsOn = ({ kubernetes }: Seen, machine: string) =>
-  (kubernetes.value?.pods ?? []).filter(({ node }) => node === machine).map(({ node: _, ...pod }) => pod);
+  (kubernetes.value?.pods ?? [])
+    .filter(({ node }) => node === machine)
+    .map(({ node: _, ...pod }) => pod)
+    .sort(byUrgency);

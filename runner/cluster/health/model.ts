@@ -12,6 +12,10 @@ export interface Health {
   /** `empty`: no machine is installed yet. `asking`: there is no fault so far, but an answer is missing. */
   verdict: 'well' | 'unwell' | 'asking' | 'empty';
   headline: string;
+  /** There is no fault, but pods don't work, the API doesn't respond, or an exercise is open. The headline says which. */
+  attention?: boolean;
+  /** When Ceph and the API last responded. */
+  readAt?: { ceph?: number; kubernetes?: number };
   machines: MachineHealth[];
   parts: Part[];
   /** Machines that don't answer, and tests of `kfs-status` that fail. Only these make the cluster unwell. */
@@ -44,8 +48,8 @@ export interface MachineHealth {
   ceph?: { monitor?: 'in quorum' | 'out of quorum'; disks: Disk[] };
   /** As the API sees it, so also known while the machine is silent. */
   node?: { ready: boolean; status: string; pods: Pod[] };
-  /** The output of `kfs-status`. */
-  status?: { at: number; rows: StatusRow[] };
+  /** The output of `kfs-status`. `isOld`: it's from before the machine was away. */
+  status?: { at: number; rows: StatusRow[]; isOld?: true };
 }
 
 export interface Disk {
@@ -54,12 +58,22 @@ export interface Disk {
   up: boolean;
 }
 
-export interface Pod {
+export interface PodName {
   namespace: string;
   name: string;
+}
+
+export interface PodReport {
+  /** Oldest first. */
+  events: string[];
+  logs: { title: string; lines: string[] }[];
+}
+
+export interface Pod extends PodName {
   /** As `kubectl get pods` shows it. */
   status: string;
   ready: boolean;
+  problem?: { kind: 'crashes' | 'cannot start' | 'unscheduled'; reason: string; restarts: number };
 }
 
 export interface StatusRow {
@@ -96,8 +110,9 @@ export interface Part {
 
 export interface Finding {
   machine?: string;
+  pod?: PodName;
   text: string;
-  /** What to do first. Commands stand in backticks. Never contains text from a machine, apart from a test's name. */
+  /** What to do first. Commands stand in backticks. Never contains text from a machine, apart from the name of a test or a pod. */
   next: string;
   cure: BookLink;
 }

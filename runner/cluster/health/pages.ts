@@ -28,6 +28,8 @@ export const PAGES = {
   approver: link('Node TLS bootstrapping', 'one-machine/node-joining'),
   routes: link('The pod network and CNI', 'one-machine/node-pod-network'),
   kubelet: link('The kubelet', 'one-machine/node-kubelet'),
+  pods: { title: "Why doesn't my pod run?", path: 'one-machine/proof-debugging/' },
+  exercises: { title: 'Exercises: etcd', path: 'one-machine/etcd-exercises/' },
   images: link('Move the registry to Ceph', 'one-machine/storage-database', 'move-the-registry-to-ceph'),
   volumes: link('Monitor volume usage', 'one-machine/storage-volumes', 'monitor-volume-usage'),
   trash: link('A trash for volumes', 'one-machine/storage-trash'),

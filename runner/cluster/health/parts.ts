@@ -24,6 +24,14 @@ interface Subject {
 
 const SUMMARIES = { address, backups, ceph, certificates, etcd, kubernetes, machines };
 
+/** While one of these tests of `kfs-status` fails, its part isn't healthy, whatever the part itself reports. */
+const TESTS: Partial<Record<PartId, string[]>> = {
+  etcd: ['etcd'],
+  ceph: ['ceph'],
+  kubernetes: ['control', 'node', 'pods'],
+  certificates: ['certificates'],
+};
+
 const subject = (id: PartId, title: string, chapter: string, page: string, step: string): Subject => ({
   ...{ id, title, step, summary: SUMMARIES[id] },
   chapter: { title: chapter, path: `one-machine/${page}/` },
@@ -42,6 +50,13 @@ export const SUBJECTS: Subject[] = [
 export const partsOf = (seen: Seen, all: MachineHealth[]): Part[] =>
   SUBJECTS.map(({ id, title, chapter, step, summary }) => {
     const { exists, ...said } = summary(seen, all);
+    const failing = all.flatMap(({ name, status }) =>
+      (status?.isOld ? [] : (status?.rows ?? []))
+        .filter(row => !row.ok && TESTS[id]?.includes(row.name))
+        .map(row => `The test ${row.name} fails on ${name}.`),
+    );
+    if (said.state === 'ok' && failing[0])
+      Object.assign(said, { state: 'attention', lines: [failing[0], ...said.lines] });
     const isBuilt = exists || seen.workstation.built.has(step);
     return { id, title, chapter, ...(isBuilt ? said : { state: 'later', lines: [] }) };
   });

@@ -107,7 +107,7 @@ export const ceph: Summarize = (seen, all) =>
 export const kubernetes: Summarize = (seen, all) =>
   ofReading(seen, seen.kubernetes, having(all, 'control'), 'No API server responds.', ({ nodes, pods }) => {
     const ready = nodes.filter(node => node.ready && !isSilent(all, node.name)).map(({ name }) => name);
-    const working = pods.filter(pod => pod.ready && ready.includes(pod.node ?? ''));
+    const working = pods.filter(pod => pod.ready && !pod.problem && ready.includes(pod.node ?? ''));
     const waiting = pods.filter(({ node }) => !node).length;
     return summary(true, ready.length === nodes.length && working.length === pods.length, [
       nodes.length > 0
@@ -118,9 +118,9 @@ export const kubernetes: Summarize = (seen, all) =>
     ]);
   });
 
-/** The last answer stays, with its age, while no new one comes. */
+/** The last answer stays, with its age, while no new one comes. One from before a failure says nothing about now. */
 function ofReading<T>(
-  { now }: Seen,
+  { now, machines }: Seen,
   { value, at = 0, problem }: Reading<T>,
   sources: MachineHealth[],
   missing: string,
@@ -129,7 +129,9 @@ function ofReading<T>(
   const isCutOff = problem !== undefined || inState(sources, 'answers', 'asking').length === 0;
   if (value === undefined) return isCutOff ? summary(false, false, [missing]) : ASKING;
   const said = say(value);
-  if (isCutOff) return { ...summary(true, false, [missing, ...said.lines]), asOf: at };
+  if (isCutOff) return { ...summary(true, false, [missing]), asOf: at };
+  const isFromBefore = sources.some(({ name }) => at < (machines.get(name)?.backAt ?? 0));
+  if (isFromBefore) return { ...ASKING, exists: true, asOf: at };
   if (said.state === 'ok' && !isCurrent({ at }, now)) return { ...said, state: 'asking', asOf: at };
   return now - at > FRESH_MS ? { ...said, asOf: at } : said;
 }

@@ -1,5 +1,6 @@
 /** Compares each moment with the one before, and says what has happened. */
 import type { Change, Health, MachineHealth, Pod } from './model.ts';
+import { POD_VERBS } from './pods.ts';
 import { count, listed } from './words.ts';
 
 const KEPT = 100;
@@ -47,9 +48,10 @@ export class Timeline {
     });
   }
 
-  #recovery({ verdict }: Health): Told[] {
-    const isRecovered = this.#wasUnwell && verdict === 'well';
-    if (verdict !== 'asking') this.#wasUnwell = verdict === 'unwell';
+  #recovery({ verdict, attention, parts }: Health): Told[] {
+    const isKnown = parts.every(({ state }) => state !== 'asking');
+    const isRecovered = this.#wasUnwell && verdict === 'well' && !attention && isKnown;
+    this.#wasUnwell = verdict === 'unwell' || (this.#wasUnwell && !isRecovered);
     return isRecovered ? [told('good', 'The cluster is healthy again')] : [];
   }
 }
@@ -119,7 +121,13 @@ const node: Compare = ({ node: was }, { name, node }) => {
       ? []
       : [either(node.ready, `The node ${name} is ready`, `The node ${name} isn’t ready`)];
   const isSame = (one: Pod, other: Pod) => one.name === other.name && one.namespace === other.namespace;
-  const started = node.pods.filter(pod => pod.ready && !was.pods.some(old => old.ready && isSame(old, pod)));
+  const works = (pod: Pod) => pod.ready && !pod.problem;
+  const started = node.pods.filter(
+    pod => works(pod) && !was.pods.some(old => works(old) && isSame(old, pod)),
+  );
+  for (const pod of node.pods)
+    if (pod.problem && !was.pods.some(old => old.problem && isSame(old, pod)))
+      changes.push(told('bad', `${pod.name} ${POD_VERBS[pod.problem.kind]} on ${name}`));
   if (started.length === 0 || !node.ready) return changes;
   const who = started.length > 2 ? count(started.length, 'pod') : listed(started.map(pod => pod.name));
   return [...changes, told('moved', `${who} ${started.length === 1 ? 'runs' : 'run'} on ${name}`)];

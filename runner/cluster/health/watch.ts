@@ -11,7 +11,8 @@ import { askCeph, CEPH_LIMIT_MS, type Ceph } from './ceph.ts';
 import { API_LIMIT_MS, askKubernetes, type Kubernetes } from './kubernetes.ts';
 import { watchMachine } from './machine-watch.ts';
 import { stateOf } from './machines.ts';
-import type { Health } from './model.ts';
+import type { Health, PodName, PodReport } from './model.ts';
+import { askPod } from './pod-report.ts';
 import { hasRested, keepReading, type Reading } from './reading.ts';
 import { isUnplugged, type MachineSeen, type Seen } from './seen.ts';
 import { Timeline } from './timeline.ts';
@@ -93,6 +94,15 @@ export class ClusterWatch {
       reading.askedAt === undefined && this.#answering(role).length > 0;
     const owesApi = this.#workstation.value!.hasKubeconfig && owes(this.#kubernetes, 'control');
     return awaited(this.#seen(), machines).length === 0 && !owes(this.#ceph, 'etcd') && !owesApi;
+  }
+
+  pod(pod: PodName): Promise<PodReport> {
+    const ask = (name: string, signal: AbortSignal) =>
+      askPod(this.#cluster.machine(name), this.#cluster.paths, pod, signal);
+    return askingAny(
+      { candidates: () => this.#answering('control'), ask, limitMs: API_LIMIT_MS },
+      this.#stop.signal,
+    )();
   }
 
   stop(): void {

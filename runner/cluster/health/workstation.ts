@@ -20,6 +20,8 @@ export interface Workstation {
   /** Machines whose host key is pinned. The others can't be asked. */
   pinned: Set<string>;
   hasKubeconfig: boolean;
+  /** The name of the exercise that is open. */
+  exercise?: string;
   joining: string[];
   stuck: Setback[];
   /** Soonest end first. */
@@ -43,6 +45,7 @@ export async function readWorkstation(paths: StatePaths, plan: Plan, cells: Cell
     ),
     pinned: pinnedNames(paths.knownHosts),
     hasKubeconfig: existsSync(kubeconfigFile(paths)),
+    exercise: cells.find(({ exercise }) => exercise === 'broken')?.step.replace(/^exercise-/, ''),
     // A member that only has steps to catch up on isn't among them, so its silence is a fault.
     joining: [...unprepared, ...installed],
     stuck: await stuckMachines(paths, plan),

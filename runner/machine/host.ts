@@ -80,6 +80,11 @@ export class HostMachine implements Machine {
     for (const line of escapeInput(bytes)) channel.send(`input ${line}\n`);
   }
 
+  async awaitsInput(id: string, signal?: AbortSignal): Promise<boolean> {
+    const [status] = await ask(this.#carrier, `awaits ${checkId(id)}`, 'awaits', signal);
+    return status === '0';
+  }
+
   async resize(id: string, size: Size): Promise<void> {
     const channel = await this.#voice(id);
     channel.send(`size ${Math.trunc(size.columns)} ${Math.trunc(size.rows)}\n`);

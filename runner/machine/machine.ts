@@ -115,6 +115,8 @@ export interface Machine {
     signal?: AbortSignal,
   ): Promise<Ending>;
   input(id: string, bytes: Uint8Array): Promise<void>;
+  /** Whether a process of the job is blocked reading from its terminal. */
+  awaitsInput(id: string, signal?: AbortSignal): Promise<boolean>;
   resize(id: string, size: Size): Promise<void>;
   /** Ends everything the job started: SIGTERM, or SIGKILL with `force`. */
   stop(id: string, force: boolean): Promise<void>;

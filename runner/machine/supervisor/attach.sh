@@ -21,6 +21,17 @@ serve_talk() {
   listen
 }
 
+# Awaits: ID. Whether the job waits for input. The supervisor looks, because a kernel may let only an ancestor do that.
+serve_awaits() {
+  local dir="$root/jobs/$1" result=1
+  if [[ -d $dir ]] && alive "$dir"; then
+    exec 6<>"$spool/ready"
+    echo "look ${spool##*/}" 1<>"$dir/ctl"
+    read -r -t 10 -u 6 result
+  fi
+  say awaits "${result:-1}"
+}
+
 listen() {
   local word rest
   while read -r -t "$SILENCE" word rest; do

@@ -77,7 +77,7 @@ say ready
 read -r -t 3600 verb words || exit 0
 # shellcheck disable=SC2086 # the words of a request are file-name safe
 case $verb in
-  facts | start | attach | talk | stop | jobs | forget | timing | capture | monitor) "serve_$verb" $words ;;
+  facts | start | attach | talk | awaits | stop | jobs | forget | timing | capture | monitor) "serve_$verb" $words ;;
   lock) serve_lock "$words" ;;
   *) say failed "unknown request $verb" ;;
 esac

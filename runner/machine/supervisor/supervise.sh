@@ -61,6 +61,10 @@ heard() {
       status=${status:-$2} phase=gone
       rm -f "$dir/terminal" # its number may be another's soon
       ;;
+    look)
+      is_reading
+      echo $? 1<>"${dir%/jobs/*}/new/$2/ready"
+      ;;
     TERM | KILL)
       [[ $phase == run ]] && how=stopped phase=stopping deadline=$((now + PATIENCE))
       ((now - began > 1000)) || settle
@@ -126,13 +130,18 @@ offer_end() {
   ((now >= look_at)) || return
   look_at=$((now + GLANCE + (now - began) / 2))
   ((look_at - now < REST)) || look_at=$((now + REST))
+  is_reading || return
+  : >"$dir/asked"
+  type_in '\04'
+}
+
+# Whether a process of the step waits for input.
+is_reading() {
   [[ $phase == run && -s $dir/stage ]] || return
   # shellcheck source=/dev/null
   . "$here/reap.sh"
   # What root runs, only root can look into; but each sudo leaves lines in the log of the machine.
-  reap "$id" "$dir" reading || { (($? == 2)) && sudo -n bash "$here/reap.sh" "$id" "$dir" reading; } || return
-  : >"$dir/asked"
-  type_in '\04'
+  reap "$id" "$dir" reading || { (($? == 2)) && sudo -n bash "$here/reap.sh" "$id" "$dir" reading; }
 }
 
 # Bytes of output, in `size`: how far the descriptor that script has from us has got.

@@ -41,6 +41,7 @@ const outline = { ...shownOutline(read), ...(site.address && { site: site.addres
 const glossary = glossaryOf(site);
 const shown = {
   outline,
+  digest: read.manifest.digest,
   cover: coverOf(read.manifest, readRecord(site.book)),
   moved: { ...movedAnchors(read, readReleased(site.book)).moved, '*': stepAddresses(read) },
   routes: (read.manifest.routes ?? []).map(({ steps: _steps, ...route }) => route),

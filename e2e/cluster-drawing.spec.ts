@@ -25,7 +25,7 @@ async function open(page: Page, runner: BookRunner, seen: Seen): Promise<unknown
       const { request, ...message } = JSON.parse(String(text));
       if (message.type === 'health')
         return socket.send(JSON.stringify({ type: 'reply', request, value: assess(seen) }));
-      sent.push(message);
+      if (message.type !== 'ping') sent.push(message);
       server.send(text);
     });
   });

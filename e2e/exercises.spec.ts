@@ -33,9 +33,13 @@ test('the reader sees the symptom, opens hints one by one, and solves it', async
   await expect(hall.getByRole('alert')).toContainText('Not yet');
   await expectAccessible(page);
   expect((await runner.kfs('exercise', 'break', 'attic')).all).toContain('“The hall is dark” is still open');
+  await press('Terminal');
+  await expect(page.getByRole('textbox', { name: 'Terminal on n1' })).toBeFocused();
+  await page.keyboard.press('Control+`');
   rmSync(runner.fileOn('n1', 'hall-off'));
   await press('Check');
   await expect(hall).toContainText('You have solved 1 of 2 exercises.');
+  await expect(hall.getByRole('alert')).toHaveCount(0);
 });
 
 test('in the terminal, giving up repairs the fault, and solves nothing', async ({ runner }) => {

@@ -70,6 +70,6 @@ test('with a runner, the page and the command find the same work by hand, and na
 
   await sshd.down();
   await page.getByRole('button', { name: 'Look again' }).click();
-  await expect(page.locator('.machine-notice')).toContainText(/n1 (can’t|can't|cannot) be reached/);
+  await expect(page.locator('.machine-notice')).toContainText('n1 is off, or doesn’t respond');
   await expect(findings).toHaveCount(0);
 });

@@ -240,8 +240,8 @@ test('a plan that was changed by someone else meanwhile is not overwritten', asy
   await domain.fill('other.home.arpa');
   await expect(page.getByRole('button', { name: 'Save' })).toBeEnabled();
   runner.editPlan('# The plan of a test', '# Edited by hand. The plan of a test');
-  await page.getByRole('button', { name: 'Save' }).click();
-  await expect(page.getByRole('status').filter({ hasText: 'has changed' })).toBeAttached();
+  await expect(page.getByRole('status').filter({ hasText: 'Only its comments' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Save' })).toBeDisabled();
   expect(readFileSync(join(runner.state, 'cluster.yaml'), 'utf8')).toContain('# Edited by hand');
 });
 

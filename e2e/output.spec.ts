@@ -1,7 +1,8 @@
 /** A step's terminal: what it shows at any width, and what it sends to the program. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { button, expect, outputOf, prove, rowOf, runButton, test } from './support/test.ts';
+import type { Page } from '@playwright/test';
+import { expect, outputOf, prove, rowOf, runButton, test } from './support/test.ts';
 
 test.use({ of: 'output' });
 
@@ -25,6 +26,12 @@ function everySequence(): string {
     if (!'PX]^_[c'.includes(String.fromCharCode(letter))) all.push(`\x1b${String.fromCharCode(letter)}`);
   // The full reset stands last: the screen is as new, whatever was switched on.
   return `${all.join('')}\x05\x1b\\\x1bc`;
+}
+
+async function goToPrompt(page: Page): Promise<void> {
+  await page.locator('.kfs-going a').click();
+  await expect(page.getByRole('textbox', { name: 'Output of queries' })).toBeFocused();
+  await expect(outputOf(page, 'queries')).toContainText('all sent');
 }
 
 test('an answer that is typed after Run reaches the program, and Enter stops nothing', async ({
@@ -66,15 +73,13 @@ test('whatever an old output asked the terminal, a page that looks at it types n
   await page.evaluate(() => {
     const step = document.querySelector('kfs-step[data-step="queries"]');
     step?.querySelector<HTMLElement>('.kfs-rows button')?.click();
-    step?.remove();
   });
+  await page.close();
   const other = await context.newPage();
   await other.goto(`${runner.origin}${OUTPUT}`);
-  await button(other, 'queries', 'Output').click();
-  await expect(outputOf(other, 'queries')).toContainText('all sent');
+  await goToPrompt(other);
   await other.reload();
-  await button(other, 'queries', 'Output').click();
-  await expect(outputOf(other, 'queries')).toContainText('all sent');
+  await goToPrompt(other);
   await other.keyboard.type('me\n');
   await expect(outputOf(other, 'queries')).toContainText('typed: me');
 });
@@ -92,8 +97,7 @@ test('a program that asks its terminal as it runs is answered, by one page', asy
   await expect(outputOf(page, 'queries')).toContainText('all sent');
   const other = await context.newPage();
   await other.goto(`${runner.origin}${OUTPUT}`);
-  await button(other, 'queries', 'Output').click();
-  await expect(outputOf(other, 'queries')).toContainText('all sent');
+  await goToPrompt(other);
   await other.keyboard.type('\n');
   await expect(outputOf(other, 'queries')).toContainText(String.raw`typed: $'\E[?1;2c'`);
 });

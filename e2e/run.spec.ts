@@ -56,6 +56,7 @@ test('a changed text makes the step stale; it is accepted, or run again', async 
     'has changed in the book',
   );
   await expect(button(page, 'second', 'Run again')).toBeDisabled();
+  await expect(page.getByRole('button', { name: 'Run what is stale' })).toBeDisabled();
   await expect(
     page.getByRole('region', { name: 'The book has changed' }).getByText('The new pages are ready'),
   ).toBeVisible({ timeout: 180_000 });
@@ -83,7 +84,6 @@ test('a reload in the middle of a step joins it again, and nothing is started tw
   await expect(outputOf(page, 'slow')).toContainText('line 2');
   await page.reload();
   await expect(rowOf(page, 'slow')).toContainText('running');
-  await button(page, 'slow', 'Output').click();
   await expect(outputOf(page, 'slow')).toContainText(/line \d\d/);
   await button(page, 'slow', 'Stop').click();
   await expect(rowOf(page, 'slow')).toContainText('failed');

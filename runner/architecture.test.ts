@@ -111,7 +111,7 @@ const layerOf = (path: string): string | undefined => {
 };
 
 const sources = (): string[] =>
-  globSync(['{base,runner,components,lab,software,e2e,pages}/**/*.{ts,astro}'], { cwd: ROOT }).filter(
+  globSync(['{base,runner,components,lab,software,e2e,pages}/**/*.{ts,tsx,astro}'], { cwd: ROOT }).filter(
     file => !file.endsWith('.d.ts'),
   );
 
@@ -227,7 +227,7 @@ test('a comment names only files that exist', () => {
     const named = comments
       .join('\n')
       .matchAll(
-        /(?<![\w./-])(?:base|runner|components|lab|software|e2e|pages|styles)\/[\w./-]+\.(?:ts|astro|css|sh)\b/g,
+        /(?<![\w./-])(?:base|runner|components|lab|software|e2e|pages|styles)\/[\w./-]+\.(?:tsx?|astro|css|sh)\b/g,
       );
     for (const [path] of named) if (!existsSync(join(ROOT, path))) wrong.push(`${file} names ${path}`);
   }

@@ -36,7 +36,3 @@ export function show(element: HTMLElement, visible: boolean, instead?: HTMLEleme
 /** A message of the runner, with what it has between backticks as code. */
 export const withCode = (text: string): (Node | string)[] =>
   text.split(/`([^`]*)`/).map((piece, index) => (index % 2 === 1 ? h('code', {}, piece) : piece));
-
-let ids = 0;
-/** An id for `aria-…` references. */
-export const freshId = (prefix: string): string => `kfs-${prefix}-${++ids}`;

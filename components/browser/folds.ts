@@ -1,6 +1,9 @@
 /** Opens a folded step when it applies to the reader's plan, is the next to do, runs, or needs attention. */
+
+import { effect } from '@preact/signals';
 import type { Cell } from '../../runner/protocol/messages.ts';
-import { store } from './store.ts';
+import { store } from './runner.ts';
+import { cellsOf } from './state.ts';
 
 const isQuiet = ({ status }: Cell): boolean => ['todo', 'done', 'skipped'].includes(status);
 
@@ -9,10 +12,10 @@ const stepsIn = (parent: ParentNode): string[] =>
 
 /** The steps below it can't run until it has. */
 function isAwaited(id: string): boolean {
-  const step = store.step(id);
+  const step = store.value.steps.get(id);
   if (!step || step.kind === 'show' || step.asked || step.lesson || step.drill || step.byHand || step.either)
     return false;
-  return store.cellsOf(id).some(({ status }) => !['done', 'skipped'].includes(status));
+  return cellsOf(store.value, id).some(({ status }) => !['done', 'skipped'].includes(status));
 }
 
 export function watchFolds(): void {
@@ -21,7 +24,7 @@ export function watchFolds(): void {
     const steps = stepsIn(fold);
     let before = '';
     const update = (): void => {
-      const cells = steps.flatMap(id => store.cellsOf(id));
+      const cells = steps.flatMap(id => cellsOf(store.value, id));
       const reasons = [
         ...('byPlan' in fold.dataset && cells.length > 0 ? ['plan'] : []),
         ...(steps.includes(page.find(isAwaited) ?? '') ? ['next'] : []),
@@ -31,7 +34,6 @@ export function watchFolds(): void {
       if (reasons !== '' && reasons !== before) fold.open = true;
       before = reasons;
     };
-    store.on('book', update);
-    store.on('cells', update);
+    effect(update);
   }
 }

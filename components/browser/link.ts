@@ -18,9 +18,7 @@ import {
   VERSION,
 } from '../../runner/protocol/messages.ts';
 import { type Carrier, Follow, type Followed, type Viewer } from './follow.ts';
-
-/** `on`: the welcome has come. `waiting`: it was lost, or is not there yet; tried again. The rest is final. */
-export type LinkState = 'connecting' | 'on' | 'waiting' | 'token-wrong' | 'outdated' | 'no-runner';
+import type { LinkState } from './state.ts';
 
 export class RefusedError extends Error {
   readonly reason: Refusal | 'offline';
@@ -35,6 +33,9 @@ export class RefusedError extends Error {
 
 const FIRST_WAIT = 250;
 const LONGEST_WAIT = 8000;
+/** A tunnel to the runner can die without closing. Both together stay below ten seconds. */
+const PING_MS = 2000;
+const SILENT_MS = 7000;
 
 export class Link implements Carrier {
   state: LinkState = 'connecting';
@@ -56,6 +57,7 @@ export class Link implements Carrier {
     addEventListener('online', () => this.#hurry());
     document.addEventListener('visibilitychange', () => document.hidden || this.#hurry());
     this.#connect();
+    setInterval(() => void this.#ping(), PING_MS);
   }
 
   ask<T extends AskType>(question: Question<T>): Promise<Replies[T]> {
@@ -79,8 +81,8 @@ export class Link implements Carrier {
     this.#socket.send(encodeFrame({ kind, stream, offset: asked ?? 0, bytes }));
   }
 
-  follow(what: Followed, viewer: Viewer, offset?: number): Follow {
-    const follow = new Follow(this, what, viewer, offset);
+  follow(what: Followed, viewer: Viewer): Follow {
+    const follow = new Follow(this, what, viewer);
     this.#follows.add(follow);
     if (this.state === 'on') void follow.join();
     return follow;
@@ -100,6 +102,15 @@ export class Link implements Carrier {
     return fetch(path, { headers: { authorization: `Bearer ${this.token}` }, cache: 'no-store' });
   }
 
+  async #ping(): Promise<void> {
+    if (this.state !== 'on') return;
+    const socket = this.#socket;
+    // A new connection brings the whole state again, so nothing is missed.
+    const overdue = setTimeout(() => socket?.dispatchEvent(new CloseEvent('close')), SILENT_MS);
+    await this.ask({ type: 'ping' }).catch(() => {});
+    clearTimeout(overdue);
+  }
+
   #connect(): void {
     clearTimeout(this.#timer);
     const url = new URL(SOCKET_PATH, location.href);
@@ -112,8 +123,12 @@ export class Link implements Carrier {
       opened = true;
       this.tell({ type: 'hello', version: VERSION });
     });
-    socket.addEventListener('message', ({ data }) => this.#receive(data));
-    socket.addEventListener('close', ({ code }) => void this.#lost(opened, code));
+    socket.onmessage = ({ data }) => this.#receive(data);
+    socket.onclose = ({ code }) => {
+      socket.onmessage = socket.onclose = null;
+      socket.close();
+      void this.#lost(opened, code);
+    };
   }
 
   #receive(data: string | ArrayBuffer): void {
@@ -127,7 +142,7 @@ export class Link implements Carrier {
 
   #message(message: ServerMessage): void {
     // Connected before anyone hears of it: who hears may ask at once.
-    if (message.type === 'welcome') this.#move('on');
+    if (message.type === 'welcome') this.state = 'on';
     if (message.type === 'reply') this.#settle(message.request)?.done(message.value as never);
     else if (message.type === 'refused' && message.request !== undefined) {
       this.#settle(message.request)?.fail(new RefusedError(message.reason, message.message, message.next));

@@ -1,7 +1,6 @@
-/** The form's changes as edits of the file: pure, in order, with only the last word on each field. */
-import type { PlanEdit, PlanValue } from '../../runner/protocol/messages.ts';
+/** The plan's fields as the form reads and names them. Pure. */
+import type { PlanValue } from '../../runner/protocol/messages.ts';
 
-export type Fields = { [key: string]: PlanValue };
 export type Path = (string | number)[];
 
 export function valueAt(fields: PlanValue | undefined, path: Path): PlanValue | undefined {
@@ -12,16 +11,6 @@ export function valueAt(fields: PlanValue | undefined, path: Path): PlanValue | 
   }
   return at;
 }
-
-/** A new word on the field that was edited last replaces the old one; else it is added. */
-export function withEdit(edits: PlanEdit[], edit: PlanEdit): PlanEdit[] {
-  const last = edits.at(-1);
-  const same = last && JSON.stringify(last.path) === JSON.stringify(edit.path) && isField(last);
-  return [...(same ? edits.slice(0, -1) : edits), edit];
-}
-
-/** Not the adding or removing of an item, after which the same path means another thing. */
-const isField = ({ path }: PlanEdit): boolean => typeof path.at(-1) === 'string';
 
 /** What is typed into one line for a list: words between blanks and commas. Nothing means no field. */
 export function listOf(text: string): string[] | null {

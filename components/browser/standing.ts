@@ -1,14 +1,14 @@
 /** Where the reader is in the whole book, from what this page knows. */
 import { type NextStep, type Standing, standingOf, standingWords } from '../../runner/progress.ts';
-import { store } from './store.ts';
+import { cellsOf, type State } from './state.ts';
 
-export const standing = (): Standing | undefined =>
-  store.book &&
+export const standing = (state: State): Standing | null =>
+  state.book &&
   standingOf(
-    store.book,
-    id => store.cellsOf(id),
-    store.plan,
-    store.book.routes.find(({ name }) => name === store.route),
+    state.book,
+    id => cellsOf(state, id),
+    state.plan,
+    state.book.routes.find(({ name }) => name === state.route),
   );
 
 /** A page that the reader hasn't begun is read from its top. */
@@ -25,10 +25,10 @@ export const hasBegun = ({ progress }: Standing): boolean =>
   progress.done + progress.failed + progress.running + progress.worn > 0;
 
 /** As in the terminal, but it says why the time may be less than the route's: that includes what the plan doesn't enable yet. */
-export function standingSentence(now: Standing): string {
-  const route = store.book?.routes.find(({ name }) => name === now.route?.name);
-  const isPartial = store.book?.steps.some(
-    ({ id, when }) => when && (route?.steps.includes(id) ?? true) && store.cellsOf(id).length === 0,
+export function standingSentence(state: State, now: Standing): string {
+  const route = state.book?.routes.find(({ name }) => name === now.route?.name);
+  const isPartial = state.book?.steps.some(
+    ({ id, when }) => when && (route?.steps.includes(id) ?? true) && cellsOf(state, id).length === 0,
   );
   const rest = now.leftMs > 0 && isPartial ? ', without the steps that your plan doesn’t enable yet' : '';
   return `${standingWords(now)}${rest}`;

@@ -1,4 +1,5 @@
-/** Times and sizes as people say them. */
+/** Times, sizes, and states as people say them. */
+import type { CellStatus } from '../../runner/protocol/messages.ts';
 
 /** `just now`, `5 min ago`, `yesterday …`: near in words, far as a date. */
 export function ago(at: number, now = Date.now()): string {
@@ -27,3 +28,17 @@ export function withNext(message: string, next?: string): string {
   if (/^(kfs|sudo|export|mv) /.test(next)) return `${ended(message)} Run: ${next}`;
   return `${ended(message)} ${ended(next.replace(/^[a-z]/, first => first.toUpperCase()))}`;
 }
+
+/** A state in one or two words. */
+export const STATUS_WORDS: Record<CellStatus, string> = {
+  todo: 'not run',
+  running: 'running',
+  done: 'proven',
+  skipped: 'skipped',
+  failed: 'failed',
+  stale: 'stale',
+  drifted: 'drifted',
+  lost: 'connection lost',
+  interrupted: 'interrupted',
+  hands: 'waiting for you',
+};

@@ -46,7 +46,7 @@ export const label = text(LABEL)
   .refine(isLabel, {
     error: ({ input }) =>
       say(
-        `${quoted(input)} is not a DNS label`,
+        input === '' ? 'the name is missing' : `${quoted(input)} is not a DNS label`,
         'use at most 63 lowercase letters, digits, and hyphens, with a letter or digit at both ends',
       ),
     abort: true,

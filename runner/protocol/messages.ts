@@ -9,13 +9,14 @@
 import type { ErrorCode } from '../../base/errors.ts';
 import type { Span, StepKind, Trouble } from '../book/manifest.ts';
 import type { ExplainedMachine } from '../cluster/explain/model/model.ts';
-import type { Health } from '../cluster/health/model.ts';
+import type { Health, PodReport } from '../cluster/health/model.ts';
 import type { LiveTrace } from '../cluster/trace/model.ts';
-import type { Cell, JournalEvent, Outcome, RunMode } from '../events.ts';
+import type { JournalEvent, Outcome, RunMode } from '../events.ts';
 import type { LabPreparation, LabSwitch } from '../lab/messages.ts';
 import type { CertificateSummary } from '../pki/summary.ts';
 import type {
   BookInfo,
+  CellView,
   PlanEdit,
   PlanInfo,
   PlanValue,
@@ -23,6 +24,7 @@ import type {
   RunInfo,
   SeriesInfo,
   ShellInfo,
+  SiteInfo,
 } from './views.ts';
 
 export type * from '../cluster/health/model.ts';
@@ -33,7 +35,7 @@ export type * from './views.ts';
 export type { CertificateSummary, Span, StepKind, Trouble };
 
 /** Raised when an older page could not understand the server, or the other way round. */
-export const VERSION = 1;
+export const VERSION = 2;
 
 /** What a book page offers at the WebSocket handshake, beside `token.<hex>`. */
 export const SUBPROTOCOL = 'kfs.v1';
@@ -134,6 +136,9 @@ export type ClientMessage =
   /** The runner asks the machines only as long as a page keeps sending this. */
   | { type: 'health'; request: number }
   | { type: 'trace'; request: number; action: 'look' | 'start' | 'stop' }
+  | { type: 'pod'; request: number; namespace: string; name: string }
+  /** Asks whether the runner is still there. */
+  | { type: 'ping'; request: number }
   | { type: 'lab.switch'; request: number; machine: string; action: LabSwitch }
   /** Prepares the lab again after it failed. */
   | { type: 'lab.retry'; request: number };
@@ -168,6 +173,8 @@ export interface Replies {
   newcomers: { left: number; until: string; serving: boolean };
   /** null while there is no plan. */
   health: Health | null;
+  pod: PodReport;
+  ping: null;
   trace: LiveTrace;
   'lab.switch': null;
   'lab.retry': null;
@@ -177,42 +184,37 @@ export type AskType = Ask['type'];
 /** A request before it has its number. */
 export type Question<T extends AskType> = Omit<Extract<Ask, { type: T }>, 'request'> & { type: T };
 
+/** All that hangs on the book and the plan. */
+export interface BookState {
+  book: BookInfo;
+  /** null while there is no plan. */
+  plan: PlanInfo | null;
+  /** Why the plan cannot be used, when its file is there. */
+  planProblem: string | null;
+  route: string | null;
+  cells: CellView[];
+}
+
+/** All that the runner knows. A page gets it whole when it connects, and then each change. */
+export interface RunnerState extends BookState {
+  /** New at each start of the runner. */
+  server: string;
+  series: SeriesInfo | null;
+  shells: ShellInfo[];
+  /** While a lab is made ready, or has failed to be. */
+  lab: LabPreparation | null;
+  site: SiteInfo | null;
+}
+
 export type ServerMessage =
-  | {
-      type: 'welcome';
-      version: typeof VERSION;
-      /** New at each start of the runner. */
-      server: string;
-      book: BookInfo;
-      /** null while there is no plan. */
-      plan: PlanInfo | null;
-      /** Why the plan cannot be used, when its file is there. */
-      planProblem?: string;
-      route?: string;
-      cells: Cell[];
-      series: SeriesInfo[];
-      shells: ShellInfo[];
-      /** While a lab is made ready, or has failed to be. */
-      lab?: LabPreparation;
-    }
-  | { type: 'lab'; lab: LabPreparation | null }
-  | { type: 'cells'; cells: Cell[] }
-  | { type: 'event'; event: JournalEvent; cell?: Cell }
-  | { type: 'series'; series: SeriesInfo }
+  | ({ type: 'welcome'; version: typeof VERSION } & RunnerState)
+  | ({ type: 'book' } & BookState)
+  | { type: 'cells'; cells: CellView[] }
+  | { type: 'event'; event: JournalEvent; cell?: CellView }
+  | { type: 'series'; series: SeriesInfo | null }
   | { type: 'shells'; shells: ShellInfo[] }
-  /** Book or plan changed on disk: everything that hangs on it is sent anew. */
-  | {
-      type: 'book';
-      book: BookInfo;
-      plan: PlanInfo | null;
-      planProblem?: string;
-      route?: string;
-      cells: Cell[];
-    }
-  /** The book does not compile at the moment; the last good one stays. */
-  | { type: 'book.broken'; message: string }
-  /** The site was built anew: a reload shows the new text. */
-  | { type: 'site'; state: 'building' | 'ready' | 'failed'; message?: string }
+  | { type: 'lab'; lab: LabPreparation | null }
+  | { type: 'site'; site: SiteInfo }
   | { type: 'ended'; stream: number; offset: number }
   | { type: 'reply'; request: number; value: unknown }
   | { type: 'refused'; request?: number; reason: Refusal; message: string; next?: string };

@@ -5,6 +5,7 @@ import { type ClientMessage, MAX_INPUT, type PlanValue } from './messages.ts';
 
 /** Ids of steps and runs, names of machines, slugs: nothing that a shell or a path could misread. */
 const name = z.string().regex(/^(?!.*\.\.)[A-Za-z0-9][A-Za-z0-9._:/+-]{0,199}$/);
+const objectName = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,252}$/);
 const digest = z.string().regex(/^[0-9a-f]{64}$/);
 const selection = {
   what: z.array(name).max(500),
@@ -41,7 +42,7 @@ const edits = z
   .array(
     z.strictObject({
       path: z
-        .array(z.union([z.string().max(100), z.int().min(0).max(1000)]))
+        .array(z.union([z.string().max(100), z.strictObject({ item: z.string().max(1000) })]))
         .min(1)
         .max(MAX_DEPTH),
       value: planValue(MAX_DEPTH).nullable(),
@@ -89,6 +90,8 @@ const client = z.discriminatedUnion('type', [
   asked('stuck', { retry: z.boolean().optional() }),
   asked('newcomers', { count: z.int().min(0).max(99).optional() }),
   asked('health', {}),
+  asked('pod', { namespace: objectName, name: objectName }),
+  asked('ping', {}),
   asked('trace', { action: z.enum(['look', 'start', 'stop']) }),
   asked('lab.switch', { machine: name, action: z.enum(['cut', 'on', 'thaw', 'unplug', 'plug']) }),
   asked('lab.retry', {}),

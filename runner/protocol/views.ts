@@ -2,9 +2,8 @@
  * What the messages carry: the book, the plan and the runs as a page needs them. THIS FILE IS IMPORTED
  * IN BOTH SERVER- AND BROWSER-SIDE CODE: types only.
  */
-
 import type { Condition, Page, Route, Step } from '../book/manifest.ts';
-import type { Outcome, RunMode } from '../events.ts';
+import type { Cell, Outcome, RunMode } from '../events.ts';
 
 /** A step without its text: the page has that already. */
 export interface StepInfo
@@ -64,16 +63,38 @@ export interface PlanInfo {
   /** The fields that it neither has nor declines with `none`. */
   undecided?: Condition[];
 }
-/** "Run chapter", "Run to here", "Run what is stale" while it goes on. */
+/** A cell with all that a page shows of it, so that no page has to remember anything. */
+export interface CellView extends Cell {
+  /** While it runs: when it began. */
+  since?: number;
+  /** The run whose output belongs to this state. A later check doesn't replace it. */
+  output?: string;
+  /** While it runs: it waits for input, or its machine doesn't respond. */
+  waits?: 'input' | 'machine';
+  /** Why the last attempt didn't begin, until something else has happened. */
+  refusal?: string;
+  /** The run that left it failed, drifted, interrupted, or lost. `printed` is the output of a check that failed. */
+  failure?: { run: string; outcome: Outcome; status?: number; printed?: string };
+}
+/** "Run chapter", "Run to here", "Run what is stale": while it goes on, and afterwards until something else runs. */
 export interface SeriesInfo {
   id: number;
   title: string;
+  /** The pages that have its steps. */
+  pages: string[];
   total: number;
-  done: number;
-  failed: number;
-  state: 'running' | 'stopping' | 'ended';
-  /** Once it has ended: why a step didn't begin, or which drills were left out. */
+  passed: number;
+  /** What didn't pass, in order. */
+  problems: { step: string; subject: string; outcome: Outcome; reason: string }[];
+  /** `stopping`: it starts nothing more, but a step still runs. */
+  state: 'running' | 'stopping' | 'stopped' | 'ended';
+  /** Once it has ended: the error that ended it, or which drills were left out. */
   note?: string;
+}
+/** What has become of a change to the book on disk. `ready`: a reload shows the new text. */
+export interface SiteInfo {
+  state: 'broken' | 'building' | 'failed' | 'ready';
+  message?: string;
 }
 /** A terminal that the reader opened on a machine. It outlives the page, not the server. */
 export interface ShellInfo {
@@ -90,6 +111,8 @@ export interface RunInfo {
   /** Who asked: `page`, `cli`. */
   by: string;
   startedAt: number;
+  /** Its script has started. A run that ends with its first check has no transcript. */
+  hasOutput?: true;
   endedAt?: number;
   outcome?: Outcome;
   reason?: string;
@@ -102,11 +125,11 @@ export interface RunInfo {
 }
 
 /**
- * One change of the plan in the form: a path of keys and indexes, and the new value. null removes the field or
- * the item; a path one past a list's end adds to it.
+ * One change of the plan in the form. null removes the field or the item. An item of a list is named as in
+ * `PlanView.items`, never by its position. A name that begins with `+` adds an item.
  */
 export interface PlanEdit {
-  path: (string | number)[];
+  path: (string | { item: string })[];
   value: PlanValue | null;
 }
 export type PlanValue = string | number | boolean | PlanValue[] | { [key: string]: PlanValue };
@@ -134,6 +157,12 @@ export interface PlanView {
   exists: boolean;
   /** sha256 hex over the file as read; a save names the one it is based on. Empty while there is none. */
   digest: string;
+  /** The values in the file as it is. */
+  saved: { [key: string]: PlanValue };
+  /** By the path of a list, such as `machines`: what edits call its items. That's their name in the saved file. */
+  items: Record<string, string[]>;
+  /** The items that edits name, but the file no longer has. Those edits are left out. */
+  gone: string[];
   /** The file's text as it would be after the edits. */
   text: string;
   /** What one machine more would be, or two, but for their MAC addresses; nothing while the plan is wrong. */

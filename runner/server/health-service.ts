@@ -5,6 +5,7 @@ import { pressSwitch } from '../lab/switches.ts';
 import type { LabSwitch, Replies } from '../protocol/messages.ts';
 import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';
+import { Refused } from './refused.ts';
 
 /** Long enough for a reload of the page. */
 const LINGER_MS = 10_000;
@@ -40,6 +41,14 @@ export class HealthService {
       this.close();
       throw error;
     }
+  }
+
+  async pod(namespace: string, name: string): Promise<Replies['pod']> {
+    await this.look();
+    if (!this.#watch) throw new Refused('subject-unknown', 'There is no plan.');
+    return (await this.#watch).pod({ namespace, name }).catch((error: Error) => {
+      throw new Refused('failed', `The pod can’t be read: ${error.message}`, 'It may have been deleted.');
+    });
   }
 
   async press(machine: string, action: LabSwitch): Promise<null> {

@@ -3,16 +3,26 @@
  * One subscription to the runner, many pages.
  */
 import type { Cell, RunEvent } from '../events.ts';
-import type { ServerMessage } from '../protocol/messages.ts';
+import {
+  type BookState,
+  type CellView,
+  type ServerMessage,
+  type SiteInfo,
+  VERSION,
+} from '../protocol/messages.ts';
 import { keyOf } from '../run/cells/subjects.ts';
 import { chosenRoute } from '../run/chosen-route.ts';
 import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';
 import { bookInfo, planInfo } from './book-info.ts';
+import { cellView } from './cell-view.ts';
 import { LabService } from './lab-service.ts';
+import { Refusals } from './refusals.ts';
 import { RunSource } from './run-source.ts';
+import { Runs } from './runs.ts';
 import { Series } from './series.ts';
 import { Shells } from './shells.ts';
+import { Waits } from './waits.ts';
 
 /** After a change, how long others are gathered before all cells are compared, in milliseconds. */
 const GATHER = 50;
@@ -29,11 +39,16 @@ export class Hub {
   readonly series: Series;
   readonly shells: Shells;
   readonly lab: LabService;
+  readonly runs: Runs;
+  readonly refusals = new Refusals(() => this.#compareSoon());
   planProblem: string | undefined;
+  #site: SiteInfo | null = null;
+  #waits: Waits;
   #paths: StatePaths;
   #sources = new Map<string, RunSource>();
   #known = new Map<string, string>();
   #timer: NodeJS.Timeout | undefined;
+  #closed = false;
   #unsubscribe: () => void;
 
   constructor(runner: Runner, server: string, paths: StatePaths) {
@@ -43,7 +58,9 @@ export class Hub {
     this.series = new Series(runner, series => this.broadcast({ type: 'series', series }));
     this.shells = new Shells(runner, shells => this.broadcast({ type: 'shells', shells }));
     this.lab = new LabService(lab => this.broadcast({ type: 'lab', lab }));
-    this.#remember(runner.cells());
+    this.runs = new Runs(paths);
+    this.#waits = new Waits(runner, () => this.#compareSoon());
+    this.#compare();
     this.#unsubscribe = runner.subscribe((event, cell) => this.#on(event, cell));
   }
 
@@ -52,22 +69,31 @@ export class Hub {
   }
 
   welcome(): ServerMessage {
+    // Otherwise, a cell that changes back before the next comparison would stay as the new page has first seen it.
+    this.#compare();
     return {
-      type: 'welcome',
-      version: 1,
-      server: this.server,
-      ...this.#everything(),
-      series: this.series.list(),
-      shells: this.shells.list(),
-      ...(this.lab.now && { lab: this.lab.now }),
+      ...{ type: 'welcome', version: VERSION, server: this.server, ...this.#everything() },
+      ...{
+        series: this.series.shown(),
+        shells: this.shells.list(),
+        lab: this.lab.now ?? null,
+        site: this.#site,
+      },
     };
   }
 
   /** Book or plan are new: the pages get all that hangs on them. */
   announceBook(): void {
+    this.refusals.clear();
     const everything = this.#everything();
-    this.#remember(everything.cells);
+    this.#known = new Map(everything.cells.map(cell => [keyOf(cell), JSON.stringify(cell)]));
     this.broadcast({ type: 'book', ...everything });
+  }
+
+  /** A page that loads after `ready` has the new text already. */
+  announceSite(site: SiteInfo): void {
+    this.#site = site.state === 'ready' ? null : site;
+    this.broadcast({ type: 'site', site });
   }
 
   /** One source a run, shared by the pages that look at it. */
@@ -82,29 +108,42 @@ export class Hub {
 
   close(): void {
     this.#unsubscribe();
+    this.#waits.close();
     clearTimeout(this.#timer);
+    this.#closed = true;
     this.series.stopAll();
     this.shells.close();
   }
 
-  #everything() {
-    const { runner, planProblem } = this;
-    const route = chosenRoute(runner.manifest(), this.#paths);
+  #everything(): BookState {
+    const { runner } = this;
     return {
-      ...(route && { route: route.name }),
       book: bookInfo(runner.manifest()),
       plan: planInfo(runner.plan()),
-      ...(planProblem !== undefined && { planProblem }),
-      cells: runner.cells(),
+      planProblem: this.planProblem ?? null,
+      route: chosenRoute(runner.manifest(), this.#paths)?.name ?? null,
+      cells: this.#views(runner.cells()),
     };
   }
 
-  #on(event: RunEvent, cell: Cell | undefined): void {
+  #views(cells: Cell[]): CellView[] {
+    const runs = this.runs.byCell();
+    return cells.map(cell =>
+      cellView(cell, runs.get(keyOf(cell)) ?? [], this.#waits.of(cell.run), this.refusals.of(cell)),
+    );
+  }
+
+  #on(event: RunEvent, changed: Cell | undefined): void {
     if ('run' in event) this.#kick(event.run, event.type === 'run.finished');
-    if (event.type === 'run.output') return;
+    if (event.type === 'run.output') {
+      this.#waits.printed(event.run, event.bytes);
+      return;
+    }
+    this.refusals.hear(event, changed);
+    const [cell] = this.#views(changed ? [changed] : []);
     this.broadcast({ type: 'event', event, ...(cell && { cell }) });
     if (cell) this.#known.set(keyOf(cell), JSON.stringify(cell));
-    if (MOVES.has(event.type)) this.#timer ??= setTimeout(() => this.#compare(), GATHER);
+    if (MOVES.has(event.type)) this.#compareSoon();
   }
 
   #kick(run: string, finished: boolean): void {
@@ -114,19 +153,28 @@ export class Hub {
     if (finished || source.readers.size === 0) this.#sources.delete(run);
   }
 
+  #compareSoon(): void {
+    if (!this.#closed) this.#timer ??= setTimeout(() => this.#compare(), GATHER);
+  }
+
   /** An event can move other cells too: what stands on a step is stale with it. */
   #compare(): void {
+    clearTimeout(this.#timer);
     this.#timer = undefined;
-    const changed = this.runner.cells().filter(cell => this.#known.get(keyOf(cell)) !== JSON.stringify(cell));
+    const cells = this.runner.cells();
+    if (!this.#closed) this.#waits.watch(cells);
+    const changed = this.#views(cells).filter(cell => this.#known.get(keyOf(cell)) !== JSON.stringify(cell));
     if (changed.length === 0) return;
     for (const cell of changed) this.#known.set(keyOf(cell), JSON.stringify(cell));
     this.broadcast({ type: 'cells', cells: changed });
   }
-
-  #remember(cells: Cell[]): void {
-    this.#known = new Map(cells.map(cell => [keyOf(cell), JSON.stringify(cell)]));
-  }
 }
 
-/** Events after which cells other than their own can differ. */
-const MOVES = new Set<RunEvent['type']>(['run.started', 'run.finished', 'cell.accepted', 'machine.seen']);
+/** Events after which cells other than their own can differ, or a run is to be watched. */
+const MOVES = new Set<RunEvent['type']>([
+  'run.started',
+  'run.shipped',
+  'run.finished',
+  'cell.accepted',
+  'machine.seen',
+]);

@@ -87,7 +87,7 @@ test('a series with a step that destroys is refused until the machine is named',
   assert.equal((await visitor.ask(series)).reason, 'confirmation-missing');
   assert.equal((await visitor.ask({ ...series, destroy: ['workstation'] })).type, 'reply');
   await visitor.until(() =>
-    visitor.messages.some(heard => heard.type === 'series' && heard.series.state === 'ended'),
+    visitor.messages.some(heard => heard.type === 'series' && heard.series?.state === 'ended'),
   );
   assert.equal(fixture.runner.cell('wipe', 'workstation')?.status, 'done');
 });

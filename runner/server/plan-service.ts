@@ -14,6 +14,7 @@ import { machineFromReport, parseReport } from '../plan/report.ts';
 import { planJsonSchema } from '../plan/schema.ts';
 import type { PlanEdit, PlanProblem, PlanValue, PlanView } from '../protocol/messages.ts';
 import type { Hub } from './hub.ts';
+import { placeEdits } from './place-edits.ts';
 import { Refused } from './refused.ts';
 
 /** What the form begins with: one machine, in a network as most routers make it. */
@@ -52,11 +53,13 @@ export class PlanService {
   view(edits: PlanEdit[]): PlanView {
     const exists = existsSync(this.#file);
     const before = exists ? readPlanText(this.#file) : PROPOSAL;
-    const { text, plan } = editPlan(before, edits, this.#file);
+    const saved = fieldsOf(before);
+    const { placed, items, gone } = placeEdits(saved, edits);
+    const { text, plan } = editPlan(before, placed, this.#file);
     const { issues } = parseFinishablePlan(text, this.#file);
     return {
       ...{ file: this.#file, exists, text, digest: exists ? planDigest(before) : '' },
-      fields: fieldsOf(text),
+      ...{ saved, items, gone, fields: fieldsOf(text) },
       schema: planJsonSchema(),
       problems: issues.map(problemOf),
       joining: plan ? [1, 2].flatMap(count => joiningTo(plan, count)) : [],
@@ -77,11 +80,12 @@ export class PlanService {
   }
 
   save(edits: PlanEdit[], digest: string): PlanView {
-    const { text, problems, digest: now } = this.view(edits);
+    const { text, problems, gone, digest: now } = this.view(edits);
     if (digest !== now) {
-      const next = 'Reload the page to see the new text, then repeat your change.';
+      const next = 'Look at the other change first.';
       throw new Refused('plan-changed', `${this.#file} has changed since you opened it.`, next);
     }
+    if (gone.length > 0) throw new Refused('plan-changed', `The plan no longer has ${gone.join(', ')}.`);
     if (problems.length > 0) throw new Refused('plan-invalid', problems[0]!.message, problems[0]!.next);
     if (digest === '') createPlan(this.#file, text, 0o600);
     else savePlan(this.#file, text, digest);

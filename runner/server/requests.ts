@@ -16,6 +16,7 @@ import type { HealthService } from './health-service.ts';
 import type { Hub } from './hub.ts';
 import type { NewcomersService, StuckService } from './newcomers-service.ts';
 import type { PlanService } from './plan-service.ts';
+import { reaching } from './reaching.ts';
 import { Refused } from './refused.ts';
 import type { Runs } from './runs.ts';
 import { titleOf } from './series.ts';
@@ -58,8 +59,11 @@ export function answer(services: Services, client: Asker, ask: Ask): unknown {
 const ANSWERS: Answers = {
   run: async ({ hub }, _client, { step, subject, digest, mode, confirm, size }) => {
     assertCell(hub, step, subject, digest);
+    assertPlan(hub);
     const asked = { step, subject, digest, mode, by: 'page', ...(confirm !== undefined && { confirm }) };
     const { run, outcome, reason } = await hub.runner.run({ ...asked, ...(size && { size }) });
+    // The journal doesn't have a refusal that comes before the run has begun.
+    if (outcome === 'refused') hub.refusals.add(asked, reason);
     return { run, outcome, reason };
   },
 
@@ -72,6 +76,7 @@ const ANSWERS: Answers = {
 
   'series.check': ({ hub }, _client, { book }) => {
     assertBook(hub, book);
+    assertPlan(hub);
     return { id: hub.series.check() };
   },
 
@@ -122,7 +127,10 @@ const ANSWERS: Answers = {
     if (!known) throw new Refused('subject-unknown', `The plan has no machine ${machine}.`);
     const on = machine === 'workstation' ? machine : 'all';
     const env = environmentOf(hub.runner.plan(), paths, { on }, machine);
-    return { shell: await hub.shells.open(machine, size, env) };
+    // Without a locale, readline takes the bytes of other letters for commands. sshd passes none on.
+    const LANG = (machine === 'workstation' && process.env.LANG) || 'C.UTF-8';
+    const open = () => hub.shells.open(machine, size, { LANG, ...env });
+    return { shell: await reaching(paths, hub.runner.plan(), machine, open) };
   },
 
   'shell.close': ({ hub }, _client, { shell }) => {
@@ -157,10 +165,13 @@ const ANSWERS: Answers = {
   'plan.report': ({ plan }, _client, { text, erase }) => plan.report(text, erase),
   'plan.save': ({ plan }, _client, { edits, digest }) => plan.save(edits, digest),
   certificates: ({ certificates }) => certificates(),
-  explain: ({ explain }, _client, { machine }) => explain.look(machine),
+  explain: ({ hub, paths, explain }, _client, { machine }) =>
+    reaching(paths, hub.runner.plan(), machine, () => explain.look(machine)),
   newcomers: ({ hub, newcomers }, _client, { count }) => newcomers(hub.runner.plan(), count),
   stuck: ({ hub, stuck }, _client, { retry }) => stuck(hub.runner.plan(), retry),
   health: ({ health }) => health.look(),
+  pod: ({ health }, _client, { namespace, name }) => health.pod(namespace, name),
+  ping: () => null,
   trace: ({ trace }, _client, { action }) => trace.answer(action),
   'lab.switch': ({ health }, _client, { machine, action }) => health.press(machine, action),
 
@@ -201,8 +212,15 @@ function assertBook({ runner }: Hub, digest: string): void {
     throw new Refused('step-changed', 'The book has changed since this page was loaded.', 'Reload the page.');
 }
 
+/** The runner still has the last good plan, but that isn't what the reader's file says. */
+function assertPlan({ runner, planProblem }: Hub): void {
+  if (planProblem !== undefined && runner.plan())
+    throw new Refused('plan-invalid', 'The plan has a problem, so no step can run.', 'Correct the plan.');
+}
+
 function selectionOf(hub: Hub, ask: Asked<'series' | 'series.preview'>): Selection {
   assertBook(hub, ask.book);
+  assertPlan(hub);
   const { what, to, route, stale, subjects } = ask;
   const selection: Selection = { what, ...(to !== undefined && { to }) };
   if (route) selection.route = route;

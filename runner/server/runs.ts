@@ -6,6 +6,7 @@ import type { JournalView } from '../journal/journal.ts';
 import { readJournal } from '../journal/read-journal.ts';
 import { rawFile, readTranscript } from '../journal/transcript.ts';
 import type { RunInfo } from '../protocol/messages.ts';
+import { keyOf } from '../run/cells/subjects.ts';
 import type { StatePaths } from '../state.ts';
 import { Refused } from './refused.ts';
 
@@ -22,6 +23,7 @@ export class Runs {
   #view: JournalView | undefined;
   #seen = 0;
   #runs = new Map<string, RunInfo>();
+  #byCell = new Map<string, RunInfo[]>();
 
   constructor(paths: StatePaths) {
     this.#paths = paths;
@@ -35,9 +37,13 @@ export class Runs {
 
   /** Newest first. */
   of(step: string, subject: string): RunInfo[] {
-    return [...this.#catchUp().values()]
-      .filter(run => run.step === step && run.subject === subject)
-      .reverse();
+    return this.byCell().get(keyOf({ step, subject })) ?? [];
+  }
+
+  /** By `keyOf`, newest first. */
+  byCell(): ReadonlyMap<string, RunInfo[]> {
+    this.#catchUp();
+    return this.#byCell;
   }
 
   /** `<run>.raw`, the bytes as they came, or `<run>.cast`, for asciinema. */
@@ -76,10 +82,13 @@ export class Runs {
   #take(event: JournalEvent): void {
     if (event.type === 'run.started') {
       const { run, step, subject, mode, by, at } = event;
-      this.#runs.set(run, { run, step, subject, mode, by, startedAt: at });
+      const started = { run, step, subject, mode, by, startedAt: at };
+      this.#runs.set(run, started);
+      this.#byCell.set(keyOf(event), [started, ...(this.#byCell.get(keyOf(event)) ?? [])]);
     }
     const info = 'run' in event ? this.#runs.get(event.run) : undefined;
     if (!info) return;
+    if (event.type === 'run.shipped' || event.type === 'run.exited') info.hasOutput = true;
     if (event.type === 'run.exited') {
       const { status, durationMs, bytes, sha256 } = event;
       Object.assign(info, { status, durationMs, bytes, sha256 });

@@ -1,26 +1,50 @@
 /** "Run chapter", "run to here", "run what is stale": one at a time, seen by every page, ended by any. */
 import type { Manifest } from '../book/manifest.ts';
-import { isGood } from '../events.ts';
+import { isGood, type RunEvent } from '../events.ts';
 import type { SeriesInfo } from '../protocol/messages.ts';
-import { keyOf } from '../run/cells/subjects.ts';
-import type { Runner, Selection, SeriesOptions } from '../run/runner.ts';
+import { type CellRef, keyOf } from '../run/cells/subjects.ts';
+import type { Runner, RunResult, Selection, SeriesOptions } from '../run/runner.ts';
 import type { Round } from '../run/series/rounds.ts';
 import { describe, Refused } from './refused.ts';
+
+interface Shown {
+  info: Omit<SeriesInfo, 'state'>;
+  by: string;
+  signal: AbortSignal;
+  /** Its cells that have no result yet. */
+  open: Set<string>;
+  /** By run. A cell can leave the plan while it runs. */
+  running: Map<string, CellRef>;
+  /** From then on, it starts nothing more. */
+  endedAt?: number;
+}
 
 export class Series {
   /** What the next step waits for when one has ended. */
   between: () => Promise<void> = async () => {};
   #runner: Runner;
-  #changed: (series: SeriesInfo) => void;
-  #current: { info: SeriesInfo; abort: AbortController; ended: Promise<void> } | undefined;
+  #changed: (series: SeriesInfo | null) => void;
+  #current: { info: Shown['info']; abort: AbortController; ended: Promise<void> } | undefined;
+  #shown: Shown | undefined;
   #last = 0;
 
-  constructor(runner: Runner, changed: (series: SeriesInfo) => void) {
+  constructor(runner: Runner, changed: (series: SeriesInfo | null) => void) {
     this.#runner = runner;
     this.#changed = changed;
+    runner.subscribe(event => this.#hear(event));
   }
 
-  list(): SeriesInfo[] {
+  /** The one that goes on, or else the last one, until something else runs. */
+  shown(): SeriesInfo | null {
+    if (!this.#shown) return null;
+    const { info, signal, running, endedAt } = this.#shown;
+    const isOver = endedAt !== undefined && running.size === 0;
+    const states = signal.aborted ? (['stopping', 'stopped'] as const) : (['running', 'ended'] as const);
+    return structuredClone({ ...info, state: states[isOver ? 1 : 0] });
+  }
+
+  /** The one that keeps others from starting. */
+  list(): { title: string }[] {
     return this.#current ? [this.#current.info] : [];
   }
 
@@ -56,8 +80,6 @@ export class Series {
 
   stop(id: number): void {
     if (this.#current?.info.id !== id) throw new Refused('run-unknown', 'These steps have already ended.');
-    this.#current.info.state = 'stopping';
-    this.#changed({ ...this.#current.info });
     this.#current.abort.abort();
   }
 
@@ -72,52 +94,77 @@ export class Series {
   }
 
   async #run(selection: Selection, title: string, options: SeriesOptions): Promise<Round> {
-    const mine = new Set(this.#runner.preview(selection, options).map(keyOf));
+    const cells = this.#runner.preview(selection, options);
+    const ids = new Set(cells.map(({ step }) => step));
+    const pages = new Set(
+      this.#runner.manifest().steps.flatMap(({ id, page }) => (ids.has(id) ? [page] : [])),
+    );
     const leftOut = options.mode === 'check' ? '' : this.#runner.leftOut(selection);
-    const info: SeriesInfo = {
-      id: ++this.#last,
-      title,
-      total: mine.size,
-      done: 0,
-      failed: 0,
-      state: 'running',
-    };
+    const info = { id: ++this.#last, title, pages: [...pages], total: cells.length, passed: 0, problems: [] };
     const abort = new AbortController();
     const signal = AbortSignal.any([abort.signal, options.signal ?? abort.signal]);
     const ended = Promise.withResolvers<void>();
+    const shown: Shown = {
+      info,
+      by: options.by,
+      signal,
+      open: new Set(cells.map(keyOf)),
+      running: new Map(),
+    };
     this.#current = { info, abort, ended: ended.promise };
-    this.#changed({ ...info });
-    const unsubscribe = this.#runner.subscribe((event, cell) => {
-      if (event.type !== 'run.finished' || !cell || !mine.delete(keyOf(cell))) return;
-      info.done++;
-      if (!isGood(event.outcome)) info.failed++;
-      this.#changed({ ...info });
-    });
+    this.#shown = shown;
+    const tell = () => this.#changed(this.shown());
+    signal.addEventListener('abort', tell);
+    tell();
     try {
       const results = await this.#runner.series(selection, {
         ...options,
         signal,
         ended: () => this.between(),
       });
-      const bad = results.filter(({ outcome }) => !isGood(outcome));
-      // A refusal changes no cell, so the page would otherwise show nothing of it.
-      const refusal =
-        bad[0]?.outcome === 'refused' && `${bad[0].step} didn't run on ${bad[0].subject}: ${bad[0].reason}.`;
-      info.failed = bad.length;
-      info.note = refusal || leftOut || undefined;
+      // A step that had nothing to do, or was refused at once, has no events.
+      for (const result of results) {
+        // A step may have changed the plan, and with it the cells.
+        if (!cells.some(cell => keyOf(cell) === keyOf(result)) && shown.open.add(keyOf(result))) info.total++;
+        count(shown, result);
+      }
+      if (leftOut) shown.info.note = leftOut;
       return { results, stopped: signal.aborted };
     } catch (error) {
-      info.failed++;
-      info.note = describe(error).message;
+      shown.info.note = describe(error).message;
       throw error;
     } finally {
-      unsubscribe();
-      info.state = 'ended';
+      signal.removeEventListener('abort', tell);
+      // A command's signal also aborts when the command ends.
+      shown.signal = signal.aborted ? signal : new AbortController().signal;
+      shown.endedAt = Date.now();
       this.#current = undefined;
-      this.#changed({ ...info });
+      tell();
       ended.resolve();
     }
   }
+
+  #hear(event: RunEvent): void {
+    const shown = this.#shown;
+    if (!shown) return;
+    const { endedAt = Number.POSITIVE_INFINITY, open, running } = shown;
+    if (event.type === 'run.finished') {
+      const cell = running.get(event.run);
+      running.delete(event.run);
+      if (cell) count(shown, { ...cell, ...event });
+    } else if (event.type !== 'run.started' && event.type !== 'cell.accepted') return;
+    else if (event.at > endedAt) this.#shown = running.size > 0 ? shown : undefined;
+    else if (event.type === 'run.started' && event.by === shown.by && open.has(keyOf(event)))
+      running.set(event.run, event);
+    this.#changed(this.shown());
+  }
+}
+
+function count({ info, open }: Shown, result: Omit<RunResult, 'durationMs'>): void {
+  const { step, subject, outcome, reason } = result;
+  if (!open.delete(keyOf(result))) return;
+  if (isGood(outcome)) info.passed++;
+  else info.problems.push({ step, subject, outcome, reason });
 }
 
 export function titleOf(manifest: Manifest, { what, to, route, stale }: Selection): string {

@@ -13,7 +13,6 @@ import { serveRequest } from './http.ts';
 import { Hub } from './hub.ts';
 import { newcomersService, stuckService } from './newcomers-service.ts';
 import { PlanService } from './plan-service.ts';
-import { Runs } from './runs.ts';
 import { openSockets } from './socket.ts';
 import { type Site, serveSite } from './static.ts';
 import { TraceService } from './trace-service.ts';
@@ -40,7 +39,7 @@ export interface RunningServer {
 export async function startServer({ runner, paths, site, port }: ServerOptions): Promise<RunningServer> {
   const endpoint: Endpoint = { port, token: randomBytes(32).toString('hex') };
   const hub = new Hub(runner, randomBytes(8).toString('hex'), paths);
-  const runs = new Runs(paths);
+  const { runs } = hub;
   const plan = new PlanService(hub, paths.plan);
   let pages = { serve: serveSite(site.folder), scripts: site.scripts };
   const setSite = (next: Site) => {

@@ -49,7 +49,7 @@ async function bookChanged({ hub, compile, rebuild, setSite }: Watched): Promise
   try {
     manifest = await compile();
   } catch (error) {
-    hub.broadcast({ type: 'book.broken', message: formatError(error) });
+    hub.announceSite({ state: 'broken', message: formatError(error) });
     return;
   }
   if (manifest.digest !== hub.runner.manifest().digest) {
@@ -57,21 +57,23 @@ async function bookChanged({ hub, compile, rebuild, setSite }: Watched): Promise
     hub.announceBook();
   }
   try {
-    hub.broadcast({ type: 'site', state: 'building' });
+    hub.announceSite({ state: 'building' });
     setSite(await rebuild());
-    hub.broadcast({ type: 'site', state: 'ready' });
+    hub.announceSite({ state: 'ready' });
   } catch (error) {
-    hub.broadcast({ type: 'site', state: 'failed', message: formatError(error) });
+    hub.announceSite({ state: 'failed', message: formatError(error) });
   }
 }
 
-/** An invalid plan is told, and the last good one stays: nothing runs on half a plan. */
+/**
+ * An invalid plan is told, and the last good one stays: nothing runs on half a plan. The pages also hear of a file that
+ * means the same as before, because a problem may be gone, a comment be new, or a series have read the file first.
+ */
 export function planChanged({ hub, loadPlan }: Pick<Watched, 'hub' | 'loadPlan'>): void {
   try {
     const plan = loadPlan();
     hub.planProblem = undefined;
-    if (JSON.stringify(plan) === JSON.stringify(hub.runner.plan())) return;
-    hub.runner.setPlan(plan);
+    if (JSON.stringify(plan) !== JSON.stringify(hub.runner.plan())) hub.runner.setPlan(plan);
   } catch (error) {
     hub.planProblem = formatError(error);
   }

@@ -1,8 +1,9 @@
 /** The page Machine. It has a script of its own, because it also works without a runner. */
+
+import { computed, effect } from '@preact/signals';
 import type { ExplainedMachine } from '../../../runner/cluster/explain/model/model.ts';
-import { h, setText } from '../dom.ts';
-import { ask } from '../runner.ts';
-import { store } from '../store.ts';
+import { h, setText, withCode } from '../dom.ts';
+import { ask, linkState, store } from '../runner.ts';
 import { Explorer } from './explorer.ts';
 
 class KfsMachine extends HTMLElement {
@@ -15,7 +16,7 @@ class KfsMachine extends HTMLElement {
       return;
     }
     this.#showLive();
-    this.#undo.push(store.on('link', state => state === 'no-runner' && void this.#showRecording(false)));
+    this.#undo.push(effect(() => void (linkState.value === 'no-runner' && this.#showRecording(false))));
   }
 
   disconnectedCallback(): void {
@@ -91,7 +92,7 @@ class KfsMachine extends HTMLElement {
       let problem = '';
       const explained = await ask({ type: 'explain', machine }, said => (problem = said));
       if (turn !== latest) return;
-      setText(notice, problem);
+      notice.replaceChildren(...withCode(problem));
       // An older answer would pass for the machine's present state.
       explorer.element.hidden = !explained;
       shown = explained?.machine ?? '';
@@ -100,9 +101,10 @@ class KfsMachine extends HTMLElement {
       explorer.show(explained);
     }
 
+    const plan = computed(() => store.value.plan);
     const update = () => {
-      if (store.link !== 'on' || !store.book) return;
-      const names = store.plan?.machines.map(({ name }) => name) ?? [];
+      if (linkState.value !== 'on') return;
+      const names = plan.value?.machines.map(({ name }) => name) ?? [];
       const wanted = picker.value || new URLSearchParams(location.search).get('machine');
       picker.replaceChildren(...names.map(name => h('option', { selected: name === wanted }, name)));
       controls.hidden = names.length === 0;
@@ -114,8 +116,7 @@ class KfsMachine extends HTMLElement {
         );
       else if (latest === 0) void look();
     };
-    this.#undo.push(store.on('book', update), store.on('link', update));
-    update();
+    this.#undo.push(effect(update));
   }
 }
 

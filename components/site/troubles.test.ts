@@ -43,7 +43,7 @@ const SICK = 'root-b is sick, so root stays';
 const FAILED_STEPS: [string, string, RegExp][] = [
   ['software-build', `etcd/3.7.4/amd64/etcd: ${MISMATCH}`, /kfs mirror verify/],
   ['etcd-programs', `etcd/3.7.4/amd64/etcd: ${MISMATCH}`, /Install the binaries again/],
-  ['base-registry-fill', `./0a/0a1b/data: ${MISMATCH}`, /stop registry/],
+  ['base-registry-fill', `./0a/0a1b/data: ${MISMATCH}`, /Replace only that file/],
   ['os-install', "the lab couldn't do this: the installer on attic didn't finish", /kfs lab screen/],
   ['etcd-join', 'line 11: test -n "$member"', /Switch on the machines/],
   ['upgrade-well', "BAD  units  failed: sick.service\nline 1: sed '/^ok/d' (in a pipe: 1 0)", /kfs health/],

@@ -18,7 +18,7 @@ interface Reserved {
 const RESERVED: Reserved[] = [
   { names: /^(kube-.*|default|storage|kfs-people)$/, owner: 'the cluster', permits: [] },
   {
-    names: /^kfs-(debugging|first-week|refusals|balancer|token|database|restore|alerts-drill)$/,
+    names: /^kfs-(debugging|first-week|refusals|balancer|token|database|restore)$/,
     owner: "the book's steps",
     permits: [],
   },

@@ -28,7 +28,9 @@ const shown = (page: Page) =>
     for (const fold of document.querySelectorAll<HTMLElement>('.kfs-row [aria-expanded="false"]'))
       fold.click();
     for (const values of document.querySelectorAll<HTMLDetailsElement>('.kfs-variables')) values.open = true;
-    return [...document.querySelectorAll<HTMLElement>('kfs-chapter, .kfs-controls, .kfs-site-notice')].map(
+    return [
+      ...document.querySelectorAll<HTMLElement>('kfs-chapter, .kfs-controls, .kfs-values, .kfs-site-notice'),
+    ].map(
       part =>
         `${part.innerText.replace(/just now|\d+ min ago|for \d.*/g, '').replace(/\s+/g, ' ')} ${part.querySelectorAll(':disabled').length}`,
     );
@@ -141,9 +143,9 @@ test('a step whose machine stops responding says so, and goes on when it’s bac
 
 test('values follow the plan, and nothing runs while it’s broken', async ({ page, runner }) => {
   await page.goto(runner.at('/cluster/machines/'));
-  await stepOf(page, 'note').getByText('Variable values').click();
+  await page.locator('#step-note').getByText('Variable values').click();
   runner.editPlan('name: small', 'name: tiny');
-  await expect(stepOf(page, 'note').locator('.kfs-values')).toContainText('tiny');
+  await expect(page.locator('#step-note .kfs-values')).toContainText('tiny');
   runner.editPlan('name: tiny', 'nmae: tiny');
   await expect(runButton(page, 'note', 'n1')).toBeDisabled();
   runner.editPlan('nmae: tiny', 'name: tiny');

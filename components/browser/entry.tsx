@@ -49,6 +49,13 @@ function start(): void {
   addViews(token);
   watchFolds();
   followSeries();
+  // The steps' rows push down what the address points to.
+  const stop = effect(() => {
+    if (linkState.value !== 'on') return;
+    const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+    if (navigation?.type === 'navigate') requestAnimationFrame(() => all(':target')[0]?.scrollIntoView());
+    stop();
+  });
   const { title } = document;
   effect(() => {
     const [first] = goingSteps(store.value);

@@ -48,7 +48,6 @@ export function stepView(state: State, id: string, digest: string, now: number) 
     /** What "Run on all" runs. */
     together: open.length > 1 && !step?.destroys ? open : [],
     canRunToHere: open.length > 0 && above.some(({ status }) => !isComplete(status)),
-    hasValues: cells.length > 0 && Boolean(step?.variables.length),
   };
 }
 

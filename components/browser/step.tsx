@@ -19,8 +19,9 @@ const FOLDED: Unfolded = {};
 export function addControls(host: HTMLElement): void {
   const controls = mounted(<Step host={host} />, 'div', 'kfs-controls not-content');
   const figure = host.querySelector(':scope > :is(.kfs-listing, .expressive-code, figure, pre)');
-  if (figure) figure.after(controls);
-  else host.append(controls);
+  const values = mounted(<Values step={host.dataset.step!} />, 'div', 'kfs-view');
+  if (figure) figure.after(controls, values);
+  else host.append(controls, values);
 }
 
 function Step({ host }: { host: HTMLElement }) {
@@ -106,7 +107,6 @@ function Step({ host }: { host: HTMLElement }) {
         />
       )}
       {verdict && <Verdict key={verdict.run} {...verdict} />}
-      {view.hasValues && <Values step={step} cells={cells} />}
     </>
   );
 }
@@ -232,12 +232,14 @@ function Verdict({ run, what, detail, next }: NonNullable<Row['verdict']>) {
   );
 }
 
-function Values({ step, cells }: { step: string; cells: CellView[] }) {
+function Values({ step }: { step: string }) {
+  const cells = cellsOf(store.value, step);
   const [isOpen, setOpen] = useState(false);
   const [chosen, choose] = useState('');
   const subjects = cells.map(({ subject }) => subject);
-  const subject = subjects.includes(chosen) ? chosen : subjects[0]!;
-  const { value } = useAnswer(isOpen ? { type: 'values', step, subject } : undefined, cells);
+  const subject = subjects.includes(chosen) ? chosen : subjects[0];
+  const { value } = useAnswer(isOpen && subject ? { type: 'values', step, subject } : undefined, cells);
+  if (!subject || !store.value.steps.get(step)?.variables.length) return null;
   const values = Object.entries(value?.values ?? {}).map(([name, text]) => [
     `\`$${name}\``,
     text ? <code>{text}</code> : <em>empty</em>,
@@ -245,7 +247,7 @@ function Values({ step, cells }: { step: string; cells: CellView[] }) {
   return (
     <details class="kfs-variables" onToggle={event => setOpen(event.currentTarget.open)}>
       <summary>Variable values</summary>
-      <div class="kfs-values">
+      <div class="kfs-values not-content">
         {subjects.length > 1 && (
           <Select label="Values for" value={subject} options={subjects} choose={choose} />
         )}

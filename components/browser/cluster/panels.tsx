@@ -24,7 +24,8 @@ export function Findings({
               <strong>{at < faults.length || pod ? text : `Warning: ${text}`}</strong>
             </p>
             <p>
-              {withCode(next)} See <a href={base + cure.path}>{cure.title}</a>.{' '}
+              {withCode(next)} See <a href={base + cure.path}>{cure.title}</a>
+              {cure.title.endsWith('?') || '.'}{' '}
               {pod && showPod && (
                 <Button act={() => showPod(pod)}>
                   Events and log<span class="sr-only"> of {pod.name}</span>

@@ -169,6 +169,7 @@ test('the plan page shows the file’s own messages, what becomes stale, and kee
   await name.fill('smaller');
   await expect(page.locator('.kfs-stale')).toContainText('note on n2');
   await save.click();
+  await expect(page.locator('.kfs-notice-bar')).toHaveText('The plan is saved.');
   await expect(save).toBeDisabled();
   const file = readFileSync(join(runner.state, 'cluster.yaml'), 'utf8');
   expect(file).toContain('name: smaller');
@@ -190,6 +191,7 @@ test('of a machine that joins, the form asks only for its MAC address', async ({
   await cards.last().getByLabel('MAC address').fill('52:54:00:00:00:77');
   await expect(save).toBeEnabled();
   await save.click();
+  await expect(page.locator('.kfs-notice-bar')).toHaveText('The plan is saved.');
   await expect(save).toBeDisabled();
   expect(readFileSync(join(runner.state, 'cluster.yaml'), 'utf8')).toContain('52:54:00:00:00:77');
 });

@@ -1,8 +1,7 @@
 /** Downloads a file whose digest is known. An interrupted download continues where it stopped. */
-import { createWriteStream, existsSync, statSync } from 'node:fs';
-import { mkdir, rename, rm } from 'node:fs/promises';
+import { existsSync, statSync } from 'node:fs';
+import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { getCACertificates } from 'node:tls';
 import type { Dispatcher, Response } from 'undici';
@@ -91,7 +90,8 @@ async function fetchRest(url: string, part: string, options: DownloadOptions): P
       yield bytes;
     }
   }
-  await pipeline(counted, createWriteStream(part, { flags: status === 206 ? 'a' : 'w', flush: true }));
+  // A stream's pipeline would fail before its last write has ended, and the next attempt would fetch those bytes again.
+  await writeFile(part, counted(), { flag: status === 206 ? 'a' : 'w', flush: true });
 }
 
 const agents = new Map<string, Dispatcher>();

@@ -64,7 +64,7 @@ test('the messages that the drills have recorded find their rows', () => {
   const { steps } = recordSchema.parse(
     JSON.parse(readFileSync(join(CHECKOUT, 'content/record.json'), 'utf8')),
   );
-  assert.match(curesFor(steps['backup-wrong-passphrase']!.output!)[0]!, /compare the passphrase/);
+  assert.match(curesFor(steps['backup-wrong-passphrase']!.output!)[0]!, /kfs check backup-access/);
   assert.match(curesFor(steps['backup-no-target']!.output!).join(), /Make room on the target/);
 });
 

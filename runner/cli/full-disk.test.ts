@@ -29,7 +29,9 @@ function onSmallDisk(t: TestContext, script: string): string {
 test('a step whose output fills the disk fails for that reason', { skip }, t => {
   const said = onSmallDisk(
     t,
-    `kfs run count >/dev/null 2>&1; mount -o remount,size=64m "$disk"; kfs run count`,
+    `kfs run count >/dev/null 2>&1
+    for _ in {1..300}; do compgen -G "$disk/jobs/jobs/*/status" >/dev/null && break; sleep 0.1; done
+    mount -o remount,size=64m "$disk"; kfs run count`,
   );
   assert.match(said, /had no space left for the step's output/);
 });

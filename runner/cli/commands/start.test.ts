@@ -190,7 +190,7 @@ test('a plan that is wrong is told, does not keep the book away, and is taken wh
   writeFileSync(file, plan('right'));
   const { plan: taken, planProblem } = await page.hears('book');
   assert.equal(taken?.name, 'right');
-  assert.equal(planProblem, undefined);
+  assert.equal(planProblem, null);
   page.leave();
   await end(child);
 });

@@ -65,8 +65,10 @@ export class NamespaceApi {
     await this.kubectl(['patch', key, ...options, ...words]);
   }
 
+  /** The objects come from an API server, so kubectl needn't download the whole schema to validate them. */
   async create(...objects: KubeObject[]): Promise<void> {
-    await this.kubectl(['create', `--field-manager=${MANAGER}`, '--filename=-'], asList(objects));
+    const options = [`--field-manager=${MANAGER}`, '--validate=false', '--filename=-'];
+    await this.kubectl(['create', ...options], asList(objects));
   }
 
   /** Resolves with a line for each object that the API server refuses. */

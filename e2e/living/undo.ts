@@ -71,7 +71,6 @@ spec:
         - { name: shelf, persistentVolumeClaim: { claimName: shelf } }
 END
 }
-trashed() { soon "! kubectl get pv --output=jsonpath='{..claimRef.namespace}' | grep --word-regexp $namespace"; }
 discard_retained() {
   kubectl get pv --output=json | jq --raw-output --arg namespace "$namespace" '.items[] |
     select(.spec.claimRef.namespace == $namespace and .status.phase == "Released").metadata.name' |
@@ -115,7 +114,7 @@ undo backup now > /dev/null
 write tuesday
 here create secret generic late --from-literal=day=tuesday
 before=$(secrets)
-kubectl delete namespace pantry
+kubectl delete namespace pantry --wait=false
 undo restore namespace pantry --dry-run
 test -z "$(kubectl get namespace pantry --ignore-not-found)"
 undo trash | grep pantry/jars
@@ -137,8 +136,8 @@ const fromBackup = proof(`write wednesday
 undo backup now > /dev/null
 write thursday
 before=$(secrets)
-kubectl delete namespace pantry
-trashed
+kubectl delete namespace pantry --wait=false
+undo restore namespace pantry --dry-run > /dev/null
 undo trash empty pantry
 undo restore namespace pantry
 same "$(days)" 'wednesday wednesday wednesday'
@@ -152,8 +151,8 @@ undo restore claim pantry/jars --replace
 undo restore claim pantry/shelf --replace
 here scale deployment/pantry --replicas=1
 same "$(days)" 'friday friday friday'
-kubectl delete namespace pantry
-trashed
+kubectl delete namespace pantry --wait=false
+undo restore namespace pantry --dry-run > /dev/null
 undo trash empty pantry`);
 
 /**
@@ -183,7 +182,7 @@ undo backup now > /dev/null
 write tuesday
 before=$(secrets)
 kubectl label namespace feeds front-door-
-kubectl delete namespace feeds --timeout=5m
+kubectl delete namespace feeds --wait=false
 undo restore namespace feeds
 same "$(days)" 'tuesday tuesday tuesday'
 gitops sync

@@ -45,15 +45,23 @@ export interface NamespacePlan {
 
 const isFluxRight = ({ metadata }: KubeObject): boolean => metadata.labels?.['kfs/gitops'] === 'rights';
 
+/** Unless the namespace changes, its controller rests for half the pods' grace period: 15 minutes for a database. */
+const awaitDeletion = (api: NamespaceApi): Promise<void> =>
+  api.waitOrFail(
+    `see what holds it up: kubectl describe namespace ${api.name}. Then run the same command again`,
+    async () => {
+      const ending = await api.find('Namespace', api.name);
+      if (!ending?.metadata.deletionTimestamp) return [];
+      const annotations = { 'kfs/awaited': new Date().toISOString() };
+      // It may be gone by now.
+      await api.patch(keyOf(ending), { metadata: { annotations } }).catch(() => {});
+      return [`the deletion of ${api.name} to end`];
+    },
+  );
+
 export async function planNamespace({ api, trash, backups }: Means, from?: string): Promise<NamespacePlan> {
   const { name } = api;
-  await api.waitOrFail(
-    `see what holds it up: kubectl describe namespace ${name}. Then run the same command again`,
-    async () =>
-      (await api.find('Namespace', name))?.metadata.deletionTimestamp
-        ? [`the deletion of ${name} to end`]
-        : [],
-  );
+  await awaitDeletion(api);
   await awaitTrashing(api);
   const [present, contents] = await Promise.all([api.find('Namespace', name), trash.contents()]);
   const source = await chooseSource({

@@ -149,11 +149,17 @@ async function open(
   return page;
 }
 
+/** The shortcut works once the script has enabled the button. */
+async function openSearch(page: Page): Promise<void> {
+  await page.locator('[data-open-modal]:enabled').waitFor({ state: 'attached' });
+  await page.keyboard.press('Control+k');
+}
+
 test('the search finds a command’s option and leads to it under the sub-path', {
   skip: noBrowser,
 }, async () => {
   const page = await open(`${BASE}before/rules/`);
-  await page.keyboard.press('Control+k');
+  await openSearch(page);
   await page.getByRole('dialog').getByRole('combobox').fill('--dry-run first-step');
   const hit = page.getByRole('dialog').getByRole('option', { name: /: Step states/ });
   await hit.first().waitFor();
@@ -178,7 +184,7 @@ async function hitsFor(page: Page, query: string): Promise<string[]> {
 
 test('the search answers a newcomer’s questions', { skip: noBrowser }, async () => {
   const page = await open(`${BASE}before/rules/`);
-  await page.keyboard.press('Control+k');
+  await openSearch(page);
   const best = async (query: string) => (await hitsFor(page, query)).slice(0, 5);
   assert.equal((await best('what is a pod'))[0], 'appendices/glossary/#pod');
   assert.ok((await best('add a machine')).some(link => link?.startsWith('many-machines/scale-out/')));
@@ -192,7 +198,7 @@ test('the search finds the page that teaches a standard term among its first thr
   skip: noBrowser,
 }, async () => {
   const page = await open(`${BASE}before/rules/`);
-  await page.keyboard.press('Control+k');
+  await openSearch(page);
   const missed: string[] = [];
   for (const [term, slug] of Object.entries(STANDARD_TERMS)) {
     const hits = (await hitsFor(page, term)).slice(0, 3);

@@ -183,6 +183,7 @@ test('files are replaced with base/replace-file.ts', () => {
     'runner/install/boot-files.ts', // copies a set of files, and renames them when all are complete
     'runner/pki/files.ts', // links a new key instead of replacing one, and finds the drafts of a killed process
     'runner/machine/local.ts', // renames a directory
+    'software/download.ts', // appends to a part, and renames it when its digest is right
     'software/os-image/stick.ts', // renames an image that another program has written
   );
   assert.deepEqual(containing(files, /from 'write-file-atomic'/), []);

@@ -87,7 +87,7 @@ describe('the lab behind the book', { skip: noLab, timeout: 1_800_000 }, () => {
     );
     assert.deepEqual(taken.type === 'book' && taken.plan?.machines.map(({ name }) => name), ['n1']);
     const later = new Visitor(addressOf(JSON.parse(await readFile(join(state, 'server.json'), 'utf8')).url));
-    assert.equal((await later.enter()).lab, undefined, 'a page that comes later has nothing to wait for');
+    assert.equal((await later.enter()).lab, null, 'a page that comes later has nothing to wait for');
     assert.equal((await later.ask({ type: 'lab.retry' })).reason, 'refused');
     assert.equal(await isUp(), true);
     assert.equal(await end(), 0);

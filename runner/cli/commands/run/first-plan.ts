@@ -53,8 +53,9 @@ const needsPlan = (runner: Runner, selection: Selection): boolean =>
 
 const writesPlan = ({ variables }: Step): boolean => variables.includes('KFS_PLAN');
 
-/** The steps that write the example's plan; the others only read it. */
-const writersIn = (steps: Step[]): Step[] => steps.filter(step => step.kind === 'step' && writesPlan(step));
+/** The steps that write the example's plan; the others only read it, as all do that depend on its fields. */
+const writersIn = (steps: Step[]): Step[] =>
+  steps.filter(step => step.kind === 'step' && !step.when && writesPlan(step));
 
 /** Whether the example's plan would be written on the way. Whoever names its step, or ends with it, wants that plan. */
 function writesUnasked(runner: Runner, selection: Selection): boolean {

@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { satteri } from '@astrojs/markdown-satteri';
 import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
+import { readBenchmark } from './cluster/observe/cis/controls.ts';
+import { planJsonSchema } from './cluster/plan/schema.ts';
 import { exerciseOrder } from './components/build/exercise-order.ts';
 import { firstHardening } from './components/build/hardening.ts';
 import { baseLinks, bookSteps, stepsPlugin } from './components/build/integration.ts';
@@ -31,8 +33,6 @@ import { troublesIn } from './components/site/troubles.ts';
 import { placeOf, writtenFiles } from './components/site/written-files.ts';
 import { readBook } from './runner/book/compile.ts';
 import { repositoryOf } from './runner/book/repository.ts';
-import { readBenchmark } from './runner/cis/controls.ts';
-import { planJsonSchema } from './runner/plan/schema.ts';
 import { requirementsOf } from './runner/publish/release/requirements.ts';
 
 const site = siteSettings();

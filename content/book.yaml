@@ -22,7 +22,7 @@ hooks:
   volumes: storage-provisioner
   reserves: scale-blocklist
 # The steps that a command runs, in this order. One that isn't marked `asked` runs again wherever it has run before.
-# Upgrades and the restore of everything have their stages in runner/cluster/.
+# Upgrades and the restore of everything have their stages in cluster/operate/.
 procedures:
   restore-etcd:
     [restore-etcd-needed, restore-api-stop, restore-etcd-stop, restore-etcd-choose, restore-etcd-members,

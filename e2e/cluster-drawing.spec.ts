@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { assess } from '../runner/cluster/health/assess.ts';
-import type { Recording } from '../runner/cluster/health/model.ts';
-import type { Seen } from '../runner/cluster/health/seen.ts';
-import { wellCluster } from '../runner/cluster/health/testing/seen.ts';
+import { assess } from '../cluster/observe/health/assess.ts';
+import type { Recording } from '../cluster/observe/health/model.ts';
+import type { Seen } from '../cluster/observe/health/seen.ts';
+import { wellCluster } from '../cluster/observe/health/testing/seen.ts';
 import type { BookRunner } from './support/runner.ts';
 import { expect, expectAccessible, test } from './support/test.ts';
 

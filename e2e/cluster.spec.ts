@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import type { Health } from '../runner/cluster/health/model.ts';
-import { startApiServer } from '../runner/cluster/health/testing/api-server.ts';
-import { Programs } from '../runner/cluster/health/testing/programs.ts';
-import { init } from '../runner/pki/init.ts';
-import { loadPlan } from '../runner/plan/load.ts';
+import type { Health } from '../cluster/observe/health/model.ts';
+import { startApiServer } from '../cluster/observe/health/testing/api-server.ts';
+import { Programs } from '../cluster/observe/health/testing/programs.ts';
+import { init } from '../cluster/pki/init.ts';
+import { loadPlan } from '../cluster/plan/load.ts';
 import { statePaths } from '../runner/state.ts';
 import { expect, expectAccessible, test } from './support/test.ts';
 

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { TestRoot } from '../runner/cluster/explain/testing/root.ts';
+import { TestRoot } from '../cluster/observe/explain/testing/root.ts';
 import { expect, expectAccessible, test } from './support/test.ts';
 
 test.use({ of: 'machine', machines: ['n1'] });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
-import { markServing } from '../runner/install/serving.ts';
+import { markServing } from '../cluster/install/serving.ts';
 import { button, expect, outputOf, prove, rowOf, runButton, test } from './support/test.ts';
 
 test.use({ machines: ['n1', 'n2', 'n3'] });
@@ -202,7 +202,7 @@ test('a report fills in a machine, but a used disk only with its serial number',
   await card.getByText('Fill in from').click();
   await card
     .getByLabel('Report')
-    .setInputFiles(join(import.meta.dirname, '../runner/plan/testing/office-pc.json'));
+    .setInputFiles(join(import.meta.dirname, '../cluster/plan/testing/office-pc.json'));
   await card.getByRole('button', { name: 'Fill in' }).click();
   await expect(card.getByRole('alert')).toContainText("isn't empty: OFFICE0-n1");
   await card.getByLabel('Serial numbers').fill('OFFICE0-n1');

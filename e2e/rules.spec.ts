@@ -1,9 +1,9 @@
 /** The engine's rules hold for the page, the terminal, and joining alike. The tests build one cluster, in this order. */
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { Armings } from '../runner/install/arming.ts';
-import { machinesOf } from '../runner/install/machines.ts';
-import { loadPlan } from '../runner/plan/load.ts';
+import { Armings } from '../cluster/install/arming.ts';
+import { machinesOf } from '../cluster/install/machines.ts';
+import { loadPlan } from '../cluster/plan/load.ts';
 import { statePaths } from '../runner/state.ts';
 import type { BookRunner } from './support/runner.ts';
 import { expect, expectAccessible, rowOf, runButton, test } from './support/test.ts';

@@ -2,12 +2,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
+import { startApiServer } from '../cluster/observe/health/testing/api-server.ts';
+import { merge } from '../cluster/observe/trace/merge.ts';
+import type { LiveTrace } from '../cluster/observe/trace/model.ts';
+import { init } from '../cluster/pki/init.ts';
+import { loadPlan } from '../cluster/plan/load.ts';
 import { RECORDINGS } from '../components/trace/recordings.ts';
-import { startApiServer } from '../runner/cluster/health/testing/api-server.ts';
-import { merge } from '../runner/cluster/trace/merge.ts';
-import type { LiveTrace } from '../runner/cluster/trace/model.ts';
-import { init } from '../runner/pki/init.ts';
-import { loadPlan } from '../runner/plan/load.ts';
 import { statePaths } from '../runner/state.ts';
 import { expect, expectAccessible, test } from './support/test.ts';
 

@@ -11,7 +11,7 @@ import { join, resolve } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { PARTS } from '../runner/pki/entry.ts';
+import { PARTS } from '../cluster/pki/entry.ts';
 import type { Lab } from './lab.ts';
 import { machinePaths } from './paths.ts';
 import { proposePlan } from './spec.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { VERSIONS, type Component as Versioned } from '../runner/plan/versions.ts';
+import { VERSIONS, type Component as Versioned } from '../cluster/plan/versions.ts';
 import { loadComponents } from './component.ts';
 import { loadImages } from './image-list.ts';
 import { GO, inputsDigest } from './inputs.ts';

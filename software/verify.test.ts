@@ -45,7 +45,7 @@ test('kfs software verify compares with the digests of this checkout', t => {
   writeFileSync(join(build, 'pause'), '');
   const empty = spawnSync('sha256sum', ['pause'], { cwd: build, encoding: 'utf8' }).stdout;
   writeFileSync(join(build, 'SHA256SUMS'), empty);
-  const main = join(import.meta.dirname, '..', 'runner', 'cli', 'main.ts');
+  const main = join(import.meta.dirname, '..', 'cli', 'main.ts');
   const words = [main, '--state', join(folder, 'state'), 'software', 'verify'];
   const { status, stdout, stderr } = spawnSync(process.execPath, words, { encoding: 'utf8' });
   const path = `pause/${pause.version}/amd64/pause`;

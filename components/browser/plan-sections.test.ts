@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { planJsonSchema } from '../../runner/plan/schema.ts';
+import { planJsonSchema } from '../../cluster/plan/schema.ts';
 import { fieldsOf } from '../site/plan-fields.ts';
 import { sectionsOf } from './plan-sections.ts';
 

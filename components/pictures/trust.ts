@@ -1,8 +1,8 @@
 /** The tree of trust, from the list by which `kfs pki` makes it: which authority signs what, and who trusts it. */
 import { basename, dirname } from 'node:path';
-import { catalogue } from '../../runner/pki/catalogue.ts';
-import type { Certificate } from '../../runner/pki/entry.ts';
-import { planSchema } from '../../runner/plan/schema.ts';
+import { catalogue } from '../../cluster/pki/catalogue.ts';
+import type { Certificate } from '../../cluster/pki/entry.ts';
+import { planSchema } from '../../cluster/plan/schema.ts';
 
 export interface Branch {
   /** `etcd CA` */

@@ -16,7 +16,7 @@ export interface CommandEntry {
 /** Empty if no page shows them, because loading every command takes a second. */
 export async function commandsFor(sources: string[], checkout: string): Promise<CommandEntry[]> {
   if (!sources.some(source => source.includes('<Commands'))) return [];
-  const { stdout } = await execa(process.execPath, [join(checkout, 'runner', 'cli', 'reference.ts')], {
+  const { stdout } = await execa(process.execPath, [join(checkout, 'cli', 'reference.ts')], {
     cwd: checkout,
   });
   return JSON.parse(stdout) as CommandEntry[];

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { planJsonSchema } from '../../runner/plan/schema.ts';
+import { planJsonSchema } from '../../cluster/plan/schema.ts';
 import { fieldsOf } from './plan-fields.ts';
 
 test('every field of the plan is explained, with its choices, its default, and whether it is required', () => {

@@ -1,5 +1,5 @@
 /** The fields of the plan as a list, from the schema that also checks them. */
-import type { JsonSchema } from '../../runner/plan/schema.ts';
+import type { JsonSchema } from '../../cluster/plan/schema.ts';
 
 export interface PlanField {
   /** `machines[].mac`. */

@@ -1,6 +1,7 @@
 /** What the page Troubleshooting lists, and what the search compares a pasted message with. */
+
+import { ALERT_KINDS, runsOnWorkstation } from '../../cluster/observe/health/alert-kinds.ts';
 import type { Manifest, Trouble } from '../../runner/book/manifest.ts';
-import { ALERT_KINDS, runsOnWorkstation } from '../../runner/cluster/health/alert-kinds.ts';
 
 export interface Troubles {
   /** One for each kind of alert whose page the book has. */

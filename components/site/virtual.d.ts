@@ -11,7 +11,7 @@ declare module 'virtual:book' {
   export const files: import('./written-files.ts').WrittenFiles;
   export const ports: import('./opened-ports.ts').PortRow[];
   export const loopback: import('./loopback.ts').LoopbackRow[];
-  export const benchmark: import('../../runner/cis/controls.ts').Benchmark | undefined;
+  export const benchmark: import('../../cluster/observe/cis/controls.ts').Benchmark | undefined;
   /** Where each step is, below the book's base, by its id. */
   export const steps: Record<string, string>;
   export const repository: import('../../runner/book/repository.ts').Repository | undefined;

@@ -1,10 +1,10 @@
 /** "Files": every file that a step writes, read from the steps themselves, so that no list of them can be wrong. */
 import { posix } from 'node:path';
+import { isBelow } from '../../cluster/observe/explain/claims.ts';
+import { lookUp, matcher, readNotes } from '../../cluster/observe/explain/notes.ts';
 import { effectsOf } from '../../runner/book/effects.ts';
 import type { Chapter, Manifest, Step } from '../../runner/book/manifest.ts';
 import { UNKNOWN } from '../../runner/book/shell/expand.ts';
-import { isBelow } from '../../runner/cluster/explain/claims.ts';
-import { lookUp, matcher, readNotes } from '../../runner/cluster/explain/notes.ts';
 
 /** Where on the page a step is. */
 export interface StepPlace {

@@ -1,6 +1,6 @@
 /** Where the book builds each component of a trace. */
 import { outline, steps } from 'virtual:book';
-import { merge } from '../../runner/cluster/trace/merge.ts';
+import { merge } from '../../cluster/observe/trace/merge.ts';
 import type { StepLinks } from '../browser/trace/card.ts';
 import { RECORDINGS } from './recordings.ts';
 

@@ -1,10 +1,10 @@
 /** Certificates that expire in two months: there is a notice, and after its command every server has new ones. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { stepsThatDeliver } from '../../cluster/operate/testing/delivering.ts';
+import { inventory } from '../../cluster/pki/inventory.ts';
+import { DAYS_LEFT, makeExpiring } from '../../cluster/pki/testing/expiring.ts';
+import { loadPlan } from '../../cluster/plan/load.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import { stepsThatDeliver } from '../../runner/cluster/testing/delivering.ts';
-import { inventory } from '../../runner/pki/inventory.ts';
-import { DAYS_LEFT, makeExpiring } from '../../runner/pki/testing/expiring.ts';
-import { loadPlan } from '../../runner/plan/load.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import type { BookLab } from '../book/book-lab.ts';
 import { certificatesInUse, type InUse } from './servers.ts';

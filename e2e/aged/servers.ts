@@ -1,5 +1,5 @@
 /** Which certificate each running program uses, as it shows it, or as it has read it. */
-import { loadPlan } from '../../runner/plan/load.ts';
+import { loadPlan } from '../../cluster/plan/load.ts';
 import type { BookLab } from '../book/book-lab.ts';
 
 export interface InUse {

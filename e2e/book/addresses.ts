@@ -1,8 +1,8 @@
 /** The appendix about DHCP, as its reader follows it. Then the machine that assigns the addresses fails. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { loadPlan } from '../../cluster/plan/load.ts';
 import { Lab } from '../../lab/lab.ts';
-import { loadPlan } from '../../runner/plan/load.ts';
 import { statePaths } from '../../runner/state.ts';
 import type { Counts } from '../harness/suite.ts';
 import { asRoot, powerOn } from './as-root.ts';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { duration } from '../../base/duration.ts';
-import { untilServed } from '../../runner/cluster/handover/in-cluster.ts';
+import { untilServed } from '../../cluster/operate/handover/in-cluster.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import type { Counts } from '../harness/suite.ts';
 import { asRoot } from './as-root.ts';

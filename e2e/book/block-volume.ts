@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { loadPlan } from '../../runner/plan/load.ts';
+import { loadPlan } from '../../cluster/plan/load.ts';
 import { statePaths } from '../../runner/state.ts';
 import type { Counts } from '../harness/suite.ts';
 import { oneTest } from './book-run.ts';

@@ -4,9 +4,9 @@ import { appendFileSync, closeSync, mkdtempSync, openSync, readFileSync, rmSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { stateWithDisks } from '../../cluster/in-lab/state.ts';
 import { Lab } from '../../lab/lab.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import { stateWithDisks } from '../../runner/lab/state.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { type Counts, failure, type Suite, type SuiteContext } from '../harness/suite.ts';
 import { asRoot, powerOn } from './as-root.ts';

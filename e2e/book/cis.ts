@@ -1,7 +1,7 @@
 /** The CIS benchmark on the cluster that the book has made: each control on each of its machines is a test. */
-import { choose, readBenchmark } from '../../runner/cis/controls.ts';
-import { type Shown, showControls } from '../../runner/cis/run.ts';
-import { loadPlan } from '../../runner/plan/load.ts';
+import { choose, readBenchmark } from '../../cluster/observe/cis/controls.ts';
+import { type Shown, showControls } from '../../cluster/observe/cis/run.ts';
+import { loadPlan } from '../../cluster/plan/load.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import type { Counts } from '../harness/suite.ts';
 

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { loadPlan } from '../../runner/plan/load.ts';
+import { loadPlan } from '../../cluster/plan/load.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { asRoot } from './as-root.ts';
 

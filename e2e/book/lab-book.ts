@@ -5,10 +5,10 @@
  * from an empty disk.
  */
 import { join } from 'node:path';
+import { setInPlan } from '../../cluster/plan/edit.ts';
+import { SYSTEM_DISK } from '../../cluster/plan/plan.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
-import { setInPlan } from '../../runner/plan/edit.ts';
-import { SYSTEM_DISK } from '../../runner/plan/plan.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { NFS } from '../harness/packages.ts';
 import type { Counts, Suite, SuiteContext } from '../harness/suite.ts';

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { loadPlan } from '../../runner/plan/load.ts';
+import { loadPlan } from '../../cluster/plan/load.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 
 const inLab = (state: string, argv: string[], signal: AbortSignal) =>

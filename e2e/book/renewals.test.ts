@@ -9,11 +9,11 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { ensurePackages } from '../../base/host-packages.ts';
+import { dhcpConfig } from '../../cluster/install/pxe/proxy.ts';
+import { environmentFor } from '../../cluster/plan/environment.ts';
+import { parsePlan } from '../../cluster/plan/load.ts';
 import { proposePlan } from '../../lab/spec.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import { dhcpConfig } from '../../runner/install/pxe/proxy.ts';
-import { environmentFor } from '../../runner/plan/environment.ts';
-import { parsePlan } from '../../runner/plan/load.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 
 const API = '10.77.0.10';
@@ -69,7 +69,7 @@ test('every device, also the workstation, can renew its address at the address t
     for device in ${RESERVED} ${DEVICES.join(' ')}; do there ip address add $device/24 dev card; done
     there "$0" "$1/renew.ts" ${API} ${RESERVED} ${DEVICES.join(' ')}
     there "$0" "$1/firmware.ts" 20000 ${ARMED}/7`;
-  const clients = join(CHECKOUT, 'runner/install/pxe/testing');
+  const clients = join(CHECKOUT, 'cluster/install/pxe/testing');
   const variables = Object.entries(env).flatMap(([name, value]) =>
     name.startsWith('KFS_') ? [`${name}=${value}`] : [],
   );

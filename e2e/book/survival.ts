@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
-import type { Health } from '../../runner/cluster/health/model.ts';
+import type { Health } from '../../cluster/observe/health/model.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import type { Counts } from '../harness/suite.ts';
 import { oneTest } from './book-run.ts';

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { execa } from 'execa';
-import type { Trace } from '../../runner/cluster/trace/model.ts';
-import { loadPlan } from '../../runner/plan/load.ts';
+import type { Trace } from '../../cluster/observe/trace/model.ts';
+import { loadPlan } from '../../cluster/plan/load.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import type { Counts } from '../harness/suite.ts';
 import { oneTest, sumOf } from './book-run.ts';

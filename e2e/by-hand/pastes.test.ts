@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { Plan, Role } from '../../cluster/plan/plan.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import type { Plan, Role } from '../../runner/plan/plan.ts';
 import { Cells } from '../../runner/run/cells/derive.ts';
 import { History } from '../../runner/run/cells/history.ts';
 import { Book, keyOf } from '../../runner/run/cells/subjects.ts';

@@ -1,6 +1,7 @@
 /** Slow: the book from empty disks, with each text pasted into a terminal. No step meets the runner. */
+
+import { loadPlan } from '../../cluster/plan/load.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import { loadPlan } from '../../runner/plan/load.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import { oneTest, untilFailure } from '../book/book-run.ts';

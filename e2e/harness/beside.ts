@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { CHECKOUT } from '../../runner/state.ts';
 
-const MAIN = join(CHECKOUT, 'runner', 'cli', 'main.ts');
+const MAIN = join(CHECKOUT, 'cli', 'main.ts');
 const LOOK_MS = 500;
 
 export interface Beside<Result> {

@@ -28,7 +28,7 @@ const NAMED = {
   ],
   images: ['software/image.test.ts'],
   host: [
-    'runner/pki/go.test.ts',
+    'cluster/pki/go.test.ts',
     'runner/machine/sudo.test.ts',
     'base/host-packages.test.ts',
     'e2e/book/renewals.test.ts',
@@ -36,7 +36,7 @@ const NAMED = {
   site: [
     'components/site/static-site.test.ts',
     'runner/publish/pdf/print.test.ts',
-    'runner/cli/commands/build.test.ts',
+    'cli/commands/build.test.ts',
   ],
   published: ['e2e/published/builds.test.ts', 'e2e/published/pages.test.ts'],
   installed: ['e2e/installed.test.ts'],
@@ -69,7 +69,7 @@ const LONGER_IN_FULL = [
 ];
 
 const others = testFiles([
-  '{base,runner,components,software,lab,e2e}/**/*.test.ts',
+  '{base,cli,cluster,runner,components,software,lab,e2e}/**/*.test.ts',
   ...Object.values(NAMED)
     .flat()
     .map(file => `!${file}`),

@@ -11,7 +11,7 @@ import {
   prepareKnot,
   preparePebble,
   rootUrl,
-} from '../../runner/lab/acme-servers.ts';
+} from '../../cluster/in-lab/acme-servers.ts';
 import { builtFile } from '../../software/built-file.ts';
 import { CLUSTER, check, DOOR, DOOR_ENV, run, SITES } from './door.ts';
 import { onMachine } from './machine.ts';

@@ -2,8 +2,8 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setInPlan } from '../../runner/plan/edit.ts';
-import { loadPlan } from '../../runner/plan/load.ts';
+import { setInPlan } from '../../cluster/plan/edit.ts';
+import { loadPlan } from '../../cluster/plan/load.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import { joinWithRunner } from '../book/power-on.ts';
 import { CERTUTIL, CHROMIUM } from '../harness/packages.ts';

@@ -130,7 +130,7 @@ kfs-restic --envelope backup --stdin --stdin-filename=passphrase.pem <<< sealed 
 const inCluster = (script: string) => onMachine(`${CLUSTER}\n${script}`, ENV);
 
 const WORKSTATION = `mkdir -p state/bin; echo "$PLAN" > state/cluster.yaml; ln -s /usr/bin/env state/bin/backup-machine
-kfs() { "$NODE" "$CHECKOUT/runner/cli/main.ts" --state state "$@"; }
+kfs() { "$NODE" "$CHECKOUT/cli/main.ts" --state state "$@"; }
 refused() { kfs --json "$@" | jq -r '.error.message | gsub("[0-9a-f]{8}"; "ID")'; }`;
 
 /** The claim `home/nas` is of a kind that no backup has. */

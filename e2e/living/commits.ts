@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { z } from 'zod';
-import { loadPlan } from '../../runner/plan/load.ts';
+import { loadPlan } from '../../cluster/plan/load.ts';
 import { type StatePaths, statePaths } from '../../runner/state.ts';
 import { lostCommits, parseCommits, pausesOf, type Span } from './acknowledged.ts';
 

@@ -4,8 +4,8 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
-import { setGitServer } from '../../runner/lab/git-server.ts';
-import { readMessages } from '../../runner/lab/servers.ts';
+import { setGitServer } from '../../cluster/in-lab/git-server.ts';
+import { readMessages } from '../../cluster/in-lab/servers.ts';
 import { type StatePaths, statePaths } from '../../runner/state.ts';
 import type { Database } from './commits.ts';
 import { graphAndLogsOf } from './graphs.ts';

@@ -1,9 +1,9 @@
 /** Slow: what people run at home, all on one cluster, which is upgraded and restored. With --full, it grows to three machines. */
 import { join } from 'node:path';
+import { discardRehearsal } from '../../cluster/in-lab/rehearsal.ts';
+import { setInPlan } from '../../cluster/plan/edit.ts';
+import { METRICS_DEFAULTS } from '../../cluster/plan/metrics.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import { discardRehearsal } from '../../runner/lab/rehearsal.ts';
-import { setInPlan } from '../../runner/plan/edit.ts';
-import { METRICS_DEFAULTS } from '../../runner/plan/metrics.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import { unexplained } from '../book/explained.ts';

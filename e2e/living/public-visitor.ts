@@ -1,6 +1,6 @@
 /** A device that trusts the lab's public CA, and not the cluster's own, and opens a site by its second name. */
 import type { Page } from 'playwright-core';
-import { loadPlan } from '../../runner/plan/load.ts';
+import { loadPlan } from '../../cluster/plan/load.ts';
 import type { StatePaths } from '../../runner/state.ts';
 import { atSite } from './visitor.ts';
 

@@ -4,8 +4,8 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
-import type { Backup, Repository, SavedClaim } from '../../runner/cluster/backup/catalog.ts';
-import { planFileRestore } from '../../runner/cluster/backup/restore-file.ts';
+import type { Backup, Repository, SavedClaim } from '../../cluster/operate/backup/catalog.ts';
+import { planFileRestore } from '../../cluster/operate/backup/restore-file.ts';
 import { builtFile } from '../../software/built-file.ts';
 import { testFolder } from '../../software/testing/folder.ts';
 

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { ONE } from '../../runner/plan/testing/plans.ts';
+import { ONE } from '../../cluster/plan/testing/plans.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { API_ENV, API_SERVER } from './api-server.ts';
 import { onMachine, steps } from './machine.ts';
 
-const ENV = { ...API_ENV, PLAN: ONE, NODE: process.execPath, CLI: join(CHECKOUT, 'runner/cli/main.ts') };
+const ENV = { ...API_ENV, PLAN: ONE, NODE: process.execPath, CLI: join(CHECKOUT, 'cli/main.ts') };
 
 const ENCRYPTION = '/run/etc/kubernetes/pki/encryption-config.yaml';
 

@@ -2,8 +2,8 @@
 import { copyFileSync, globSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { labRepository } from '../../runner/lab/servers.ts';
-import { loadPlan } from '../../runner/plan/load.ts';
+import { labRepository } from '../../cluster/in-lab/servers.ts';
+import { loadPlan } from '../../cluster/plan/load.ts';
 import type { StatePaths } from '../../runner/state.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import type { Suite } from '../harness/suite.ts';

@@ -1,5 +1,5 @@
 /** Slow: the work of a year on three machines that keep their data. */
-import { loadPlan } from '../../runner/plan/load.ts';
+import { loadPlan } from '../../cluster/plan/load.ts';
 import { installExpiring } from '../aged/renewal.ts';
 import { asRoot, powerOn } from '../book/as-root.ts';
 import { inBookLab } from '../book/book-lab.ts';

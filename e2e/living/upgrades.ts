@@ -1,8 +1,8 @@
 /** The trials of the suite `rolling` that upgrade: three machines with ledgers, built with the former versions. */
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { setInPlan } from '../../cluster/plan/edit.ts';
+import { VERSIONS } from '../../cluster/plan/versions.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import { setInPlan } from '../../runner/plan/edit.ts';
-import { VERSIONS } from '../../runner/plan/versions.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { loadFormer } from '../../software/former.ts';
 import { asRoot } from '../book/as-root.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { type BrowserContextOptions, chromium, type Page } from 'playwright-core';
-import { openDoor } from '../../runner/lab/applications.ts';
+import { openDoor } from '../../cluster/in-lab/applications.ts';
 import { chromiumPath } from '../../runner/publish/pdf/chromium-path.ts';
 import type { StatePaths } from '../../runner/state.ts';
 

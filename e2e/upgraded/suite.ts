@@ -2,8 +2,8 @@
 import { mkdtempDisposableSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setInPlan } from '../../cluster/plan/edit.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import { setInPlan } from '../../runner/plan/edit.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import { joinWithRunner } from '../book/power-on.ts';

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { serveStartFiles } from '../../runner/install/pxe/files.ts';
+import { serveStartFiles } from '../../cluster/install/pxe/files.ts';
 import { startFromNetwork } from './network-start.ts';
 
 const MAC = '52:54:00:00:00:04';

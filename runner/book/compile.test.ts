@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { KfsError } from '../../base/errors.ts';
-import { PLACES as PLAN_PLACES } from '../plan/plan.ts';
+import { PLACES as PLAN_PLACES } from '../../cluster/plan/plan.ts';
 import { PLACES } from './attributes.ts';
 import { compileBook, findStep, readBook, readOutline, stepById } from './compile.ts';
 import { BookError } from './finding.ts';

@@ -1,6 +1,6 @@
 /** What each word of a step's attribute `when` asks of the plan, and how to say that. Pure. */
-import type { Plan } from '../plan/plan.ts';
-import { EXAMPLES } from '../plan/safeguards.ts';
+import type { Plan } from '../../cluster/plan/plan.ts';
+import { EXAMPLES } from '../../cluster/plan/safeguards.ts';
 import type { Condition } from './manifest.ts';
 
 interface Meaning {

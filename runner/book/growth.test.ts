@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Role } from '../plan/plan.ts';
-import { CLUSTER_VARIABLES, followsMachines } from '../plan/variables.ts';
+import type { Role } from '../../cluster/plan/plan.ts';
+import { CLUSTER_VARIABLES, followsMachines } from '../../cluster/plan/variables.ts';
 import { testPlan } from '../run/testing/book.ts';
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];

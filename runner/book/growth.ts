@@ -1,5 +1,5 @@
 /** What must be done again, on the machines that are there and on the workstation, when a machine is added. */
-import { CLUSTER_VARIABLES, followsMachines } from '../plan/variables.ts';
+import { CLUSTER_VARIABLES, followsMachines } from '../../cluster/plan/variables.ts';
 import type { Step } from './manifest.ts';
 
 /** A variable of one machine, such as its etcd member, usually stays the same. */

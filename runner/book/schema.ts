@@ -2,9 +2,9 @@
 import { z } from 'zod';
 import { parseDuration } from '../../base/duration.ts';
 import { namesNear } from '../../base/near.ts';
-import { formatPath, type PlanPath } from '../plan/issue.ts';
-import { SAFEGUARDS } from '../plan/safeguards.ts';
-import { placeOf, readSource, type Source } from '../plan/source.ts';
+import { formatPath, type PlanPath } from '../../cluster/plan/issue.ts';
+import { SAFEGUARDS } from '../../cluster/plan/safeguards.ts';
+import { placeOf, readSource, type Source } from '../../cluster/plan/source.ts';
 import type { Finding } from './finding.ts';
 import type { Hooks } from './manifest.ts';
 import { repositoryOf } from './repository.ts';

@@ -1,11 +1,11 @@
 /** The runner of a command while `kfs start` owns the journal: it reads the journal itself, and has the server do the work. */
 import type { Socket } from 'node:net';
 import { KfsError } from '../../base/errors.ts';
+import type { Plan } from '../../cluster/plan/plan.ts';
 import type { Manifest } from '../book/manifest.ts';
 import { readJournal } from '../journal/read-journal.ts';
 import type { Size } from '../machine/machine.ts';
 import { machineNamed } from '../machine/named.ts';
-import type { Plan } from '../plan/plan.ts';
 import { Core } from '../run/core.ts';
 import { Engine } from '../run/engine.ts';
 import { Hosts } from '../run/hosts.ts';

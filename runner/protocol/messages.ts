@@ -7,13 +7,13 @@
  */
 
 import type { ErrorCode } from '../../base/errors.ts';
+import type { LabPreparation, LabSwitch } from '../../cluster/in-lab/messages.ts';
+import type { ExplainedMachine } from '../../cluster/observe/explain/model/model.ts';
+import type { Health, PodReport } from '../../cluster/observe/health/model.ts';
+import type { LiveTrace } from '../../cluster/observe/trace/model.ts';
+import type { CertificateSummary } from '../../cluster/pki/summary.ts';
 import type { Span, StepKind, Trouble } from '../book/manifest.ts';
-import type { ExplainedMachine } from '../cluster/explain/model/model.ts';
-import type { Health, PodReport } from '../cluster/health/model.ts';
-import type { LiveTrace } from '../cluster/trace/model.ts';
 import type { JournalEvent, Outcome, RunMode } from '../events.ts';
-import type { LabPreparation, LabSwitch } from '../lab/messages.ts';
-import type { CertificateSummary } from '../pki/summary.ts';
 import type {
   BookInfo,
   CellView,
@@ -27,10 +27,10 @@ import type {
   SiteInfo,
 } from './views.ts';
 
-export type * from '../cluster/health/model.ts';
-export type * from '../cluster/trace/model.ts';
+export type * from '../../cluster/in-lab/messages.ts';
+export type * from '../../cluster/observe/health/model.ts';
+export type * from '../../cluster/observe/trace/model.ts';
 export type { Cell, CellStatus, JournalEvent, Outcome, RunMode } from '../events.ts';
-export type * from '../lab/messages.ts';
 export type * from './views.ts';
 export type { CertificateSummary, Span, StepKind, Trouble };
 

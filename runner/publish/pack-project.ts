@@ -47,4 +47,4 @@ async function filesOf(root: string): Promise<string[]> {
 }
 
 const OURS =
-  /^((\.ci|\.github|base|components|content|e2e|lab|pages|public|runner|software|styles)\/|(kfs|LICENSE|(README|CONTRIBUTING|CHANGELOG|SECURITY)\.md|\.gitattributes|package\.json|biome\.json|tsconfig\.json|\w+\.config\.\w+)$)/;
+  /^((\.ci|\.github|base|cli|cluster|components|content|e2e|lab|pages|public|runner|software|styles)\/|(kfs|LICENSE|(README|CONTRIBUTING|CHANGELOG|SECURITY)\.md|\.gitattributes|package\.json|biome\.json|tsconfig\.json|\w+\.config\.\w+)$)/;

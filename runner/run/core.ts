@@ -1,10 +1,10 @@
 /** What every part of the engine works with: book and plan, history and journal, hosts, and the one way to record. */
 
 import { KfsError } from '../../base/errors.ts';
+import type { Plan, PlannedMachine } from '../../cluster/plan/plan.ts';
 import type { Manifest, Step } from '../book/manifest.ts';
 import type { RunEvent } from '../events.ts';
 import type { Journal, Recorded } from '../journal/journal.ts';
-import type { Plan, PlannedMachine } from '../plan/plan.ts';
 import type { StatePaths } from '../state.ts';
 import type { ActiveRun } from './active-run.ts';
 import { Announcer } from './announcer.ts';

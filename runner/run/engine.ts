@@ -2,15 +2,15 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { KfsError } from '../../base/errors.ts';
+import type { Plan, PlannedMachine } from '../../cluster/plan/plan.ts';
+import { renderState } from '../../cluster/plan/render.ts';
+import { assertOwnPlan } from '../../cluster/state/machines.ts';
 import type { Manifest } from '../book/manifest.ts';
 import type { Cell } from '../events.ts';
 import { openJournal } from '../journal/journal.ts';
 import { readTranscript } from '../journal/transcript.ts';
 import type { Machine, Size } from '../machine/machine.ts';
 import { machineNamed } from '../machine/named.ts';
-import type { Plan, PlannedMachine } from '../plan/plan.ts';
-import { renderState } from '../plan/render.ts';
-import { assertOwnPlan } from '../state/machines.ts';
 import { BOOK_FOLDER, type StatePaths } from '../state.ts';
 import type { ActiveRun } from './active-run.ts';
 import { newVersionRefusal } from './attempt/new-version.ts';

@@ -1,8 +1,9 @@
 /** What a step sees, and which of it the journal keeps. */
+
+import { environmentFor } from '../../cluster/plan/environment.ts';
+import { noProxyFor } from '../../cluster/plan/no-proxy.ts';
+import type { Plan } from '../../cluster/plan/plan.ts';
 import type { Step } from '../book/manifest.ts';
-import { environmentFor } from '../plan/environment.ts';
-import { noProxyFor } from '../plan/no-proxy.ts';
-import type { Plan } from '../plan/plan.ts';
 import { BOOK_FOLDER, type StatePaths } from '../state.ts';
 import type { Inputs } from './cells/derive.ts';
 import { hostOf } from './cells/subjects.ts';

@@ -3,10 +3,10 @@
  */
 
 import type { ErrorCode } from '../../base/errors.ts';
+import type { Plan } from '../../cluster/plan/plan.ts';
 import type { Manifest } from '../book/manifest.ts';
 import type { Cell, Outcome, RunEvent, RunMode } from '../events.ts';
 import type { Machine, Size } from '../machine/machine.ts';
-import type { Plan } from '../plan/plan.ts';
 import type { CellRef } from './cells/subjects.ts';
 import type { Closed } from './series/closure.ts';
 

@@ -1,8 +1,8 @@
 /** The manifest and the plan as the page needs them: without texts, which it has, and without paths. */
 
+import { ofLab, type Plan } from '../../cluster/plan/plan.ts';
+import { undecidedIn } from '../../cluster/plan/safeguards.ts';
 import type { Manifest, Step } from '../book/manifest.ts';
-import { ofLab, type Plan } from '../plan/plan.ts';
-import { undecidedIn } from '../plan/safeguards.ts';
 import type { BookInfo, PlanInfo, StepInfo } from '../protocol/messages.ts';
 
 export function bookInfo(manifest: Manifest): BookInfo {

@@ -1,5 +1,5 @@
 /** The certificates page's answer: read anew each time it is asked. */
-import { inventory } from '../pki/inventory.ts';
+import { inventory } from '../../cluster/pki/inventory.ts';
 import type { Replies } from '../protocol/messages.ts';
 
 export type Certificates = () => Replies['certificates'];

@@ -1,5 +1,5 @@
 /** The page Machine's answer. Pages that ask for one machine at the same time share one look at it. */
-import { explainMachine } from '../cluster/explain/explain.ts';
+import { explainMachine } from '../../cluster/observe/explain/explain.ts';
 import type { Replies } from '../protocol/messages.ts';
 import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';

@@ -1,7 +1,8 @@
 /** The page Cluster's answers. All pages share one watch, which ends soon after the last of them has stopped asking. */
-import { Timeline } from '../cluster/health/timeline.ts';
-import { ClusterWatch } from '../cluster/health/watch.ts';
-import { pressSwitch } from '../lab/switches.ts';
+
+import { pressSwitch } from '../../cluster/in-lab/switches.ts';
+import { Timeline } from '../../cluster/observe/health/timeline.ts';
+import { ClusterWatch } from '../../cluster/observe/health/watch.ts';
 import type { LabSwitch, Replies } from '../protocol/messages.ts';
 import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';

@@ -1,10 +1,10 @@
 /** Lets machines join that the plan doesn't have, as `kfs install welcome` does. */
 
-import { Setbacks } from '../cluster/join/setbacks.ts';
-import { stuckMachines } from '../cluster/join/waiting.ts';
-import { isServing } from '../install/serving.ts';
-import { Welcomes } from '../install/welcome/welcome.ts';
-import type { Plan } from '../plan/plan.ts';
+import { isServing } from '../../cluster/install/serving.ts';
+import { Welcomes } from '../../cluster/install/welcome/welcome.ts';
+import { Setbacks } from '../../cluster/operate/join/setbacks.ts';
+import { stuckMachines } from '../../cluster/operate/join/waiting.ts';
+import type { Plan } from '../../cluster/plan/plan.ts';
 import type { Replies } from '../protocol/messages.ts';
 import type { StatePaths } from '../state.ts';
 import { Refused } from './refused.ts';

@@ -1,8 +1,8 @@
 /** Says that a machine is off or doesn't respond, in place of ssh's own words. */
 import { KfsError } from '../../base/errors.ts';
-import { unplugged } from '../cluster/health/faults.ts';
-import { labStates } from '../lab/switches.ts';
-import type { Plan } from '../plan/plan.ts';
+import { labStates } from '../../cluster/in-lab/switches.ts';
+import { unplugged } from '../../cluster/observe/health/faults.ts';
+import type { Plan } from '../../cluster/plan/plan.ts';
 import type { StatePaths } from '../state.ts';
 import { Refused } from './refused.ts';
 

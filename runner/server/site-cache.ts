@@ -35,6 +35,8 @@ const MAKERS = [
   // The pages show files of the program, and say which suites have passed with it.
   'kfs',
   'base',
+  'cli',
+  'cluster',
   'runner',
   'lab',
   'software',

@@ -1,6 +1,6 @@
 /** The reader's own trace on the page How Kubernetes works. All pages share one, which ends by itself. */
-import { merge } from '../cluster/trace/merge.ts';
-import { hasKubectl, TraceRun, USUAL_TIMEOUT_MS } from '../cluster/trace/run.ts';
+import { merge } from '../../cluster/observe/trace/merge.ts';
+import { hasKubectl, TraceRun, USUAL_TIMEOUT_MS } from '../../cluster/observe/trace/run.ts';
 import type { LiveTrace } from '../protocol/messages.ts';
 import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';

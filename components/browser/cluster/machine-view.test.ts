@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assess } from '../../../runner/cluster/health/assess.ts';
-import { NOW, wellCluster } from '../../../runner/cluster/health/testing/seen.ts';
+import { assess } from '../../../cluster/observe/health/assess.ts';
+import { NOW, wellCluster } from '../../../cluster/observe/health/testing/seen.ts';
 import { machineView } from './machine-view.ts';
 
 for (const count of [1, 3]) {

@@ -7,7 +7,7 @@ import {
   linesOf,
   printable,
   type Value,
-} from '../../../runner/cluster/explain/model/details.ts';
+} from '../../../cluster/observe/explain/model/details.ts';
 import {
   type ExplainedMachine,
   type FileItem,
@@ -16,7 +16,7 @@ import {
   standingOf,
   VERDICTS,
   WITHHELD,
-} from '../../../runner/cluster/explain/model/model.ts';
+} from '../../../cluster/observe/explain/model/model.ts';
 import { h } from '../dom.ts';
 import type { TreeNode } from './nodes.ts';
 

@@ -1,7 +1,11 @@
 /** The verdict, the search, the tree, and the details. The address names the selection, so it can be shared. */
-import { counted, printable, summaryOf } from '../../../runner/cluster/explain/model/details.ts';
-import { itemsNamed, search } from '../../../runner/cluster/explain/model/find.ts';
-import { type ExplainedMachine, findingsOf, type Item } from '../../../runner/cluster/explain/model/model.ts';
+import { counted, printable, summaryOf } from '../../../cluster/observe/explain/model/details.ts';
+import { itemsNamed, search } from '../../../cluster/observe/explain/model/find.ts';
+import {
+  type ExplainedMachine,
+  findingsOf,
+  type Item,
+} from '../../../cluster/observe/explain/model/model.ts';
 import { h, setText } from '../dom.ts';
 import { badgeOf, detailsOf, hashOf, linkTo } from './details.ts';
 import { pathTo, type TreeNode, treeOf } from './nodes.ts';

@@ -1,7 +1,7 @@
 /** The page Machine. It has a script of its own, because it also works without a runner. */
 
 import { computed, effect } from '@preact/signals';
-import type { ExplainedMachine } from '../../../runner/cluster/explain/model/model.ts';
+import type { ExplainedMachine } from '../../../cluster/observe/explain/model/model.ts';
 import { h, setText, withCode } from '../dom.ts';
 import { ask, linkState, store } from '../runner.ts';
 import { Explorer } from './explorer.ts';

@@ -1,5 +1,5 @@
 /** A machine's items as a tree: its directories, then its ports, units, and processes. */
-import { type Item, isAccountedFor } from '../../../runner/cluster/explain/model/model.ts';
+import { type Item, isAccountedFor } from '../../../cluster/observe/explain/model/model.ts';
 
 export interface TreeNode {
   /** An item's name, a directory's path, or the name of a group. */

@@ -1,6 +1,6 @@
 /** The tree's rows and its keyboard, as in the tree pattern of WAI-ARIA. The selection follows the focus. */
-import { printable } from '../../../runner/cluster/explain/model/details.ts';
-import { standingOf } from '../../../runner/cluster/explain/model/model.ts';
+import { printable } from '../../../cluster/observe/explain/model/details.ts';
+import { standingOf } from '../../../cluster/observe/explain/model/model.ts';
 import { h } from '../dom.ts';
 import { pathTo, type TreeNode } from './nodes.ts';
 

@@ -1,6 +1,6 @@
 /** Every name in `book.yaml` must lead to something in the book, and only to one thing. */
-import { formatPath, type PlanPath } from '../../plan/issue.ts';
-import { placeOf } from '../../plan/source.ts';
+import { formatPath, type PlanPath } from '../../../cluster/plan/issue.ts';
+import { placeOf } from '../../../cluster/plan/source.ts';
 import type { Finding } from '../finding.ts';
 import type { Manifest } from '../manifest.ts';
 import { namesIn } from '../named.ts';

@@ -6,9 +6,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellQuote } from '../../../base/shell-word.ts';
+import { renderEnv } from '../../../cluster/plan/environment.ts';
 import type { Chapter, Step } from '../../book/manifest.ts';
 import { cellNeeds } from '../../book/order.ts';
-import { renderEnv } from '../../plan/environment.ts';
 
 export interface Source {
   chapter: Chapter;

@@ -12,7 +12,7 @@ import { missingPackages } from '../../../base/host-packages.ts';
 import { CHECKOUT } from '../../state.ts';
 import { PRINTER_PACKAGES } from './chromium.ts';
 
-const KFS = join(CHECKOUT, 'runner', 'cli', 'main.ts');
+const KFS = join(CHECKOUT, 'cli', 'main.ts');
 const lacks = missingPackages(PRINTER_PACKAGES).map(item => item.package);
 const skip = lacks.length > 0 && `this host lacks ${lacks.join(', ')}`;
 

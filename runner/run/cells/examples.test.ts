@@ -1,8 +1,8 @@
 /** The real book, after the reader has removed its examples. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { Role } from '../../../cluster/plan/plan.ts';
 import { compileBook } from '../../book/compile.ts';
-import type { Role } from '../../plan/plan.ts';
 import { CHECKOUT } from '../../state.ts';
 import { testPlan } from '../testing/book.ts';
 import { Simulation } from '../testing/simulation.ts';

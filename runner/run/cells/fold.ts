@@ -1,6 +1,7 @@
 /** What the events of one cell say, before staleness: how it stands, what it was proven with, what it built. Pure. */
+
+import { contentsOf } from '../../../cluster/plan/variables.ts';
 import { type CellStatus, isGood, type Outcome } from '../../events.ts';
-import { contentsOf } from '../../plan/variables.ts';
 import type { Entry, RunRecord } from './history.ts';
 
 /** What a cell was proven with. Several in a row are the versions that others were built on. */

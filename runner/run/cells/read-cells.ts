@@ -1,8 +1,9 @@
 /** The state of every cell for those who only look; also while a runner works in the same directory. */
+
+import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Manifest, Step } from '../../book/manifest.ts';
 import type { Cell } from '../../events.ts';
 import { readJournal } from '../../journal/read-journal.ts';
-import type { Plan } from '../../plan/plan.ts';
 import type { StatePaths } from '../../state.ts';
 import { inputsOf } from '../environment.ts';
 import { Cells } from './derive.ts';

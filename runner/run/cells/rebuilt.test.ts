@@ -5,10 +5,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { before, test } from 'node:test';
+import { CLUSTER_VARIABLES, WORKSTATION_VARIABLES } from '../../../cluster/plan/variables.ts';
 import { compileBook } from '../../book/compile.ts';
 import type { Manifest } from '../../book/manifest.ts';
 import { isComplete } from '../../events.ts';
-import { CLUSTER_VARIABLES, WORKSTATION_VARIABLES } from '../../plan/variables.ts';
 import { CHECKOUT } from '../../state.ts';
 import { testPlan } from '../testing/book.ts';
 import { TestJournal } from '../testing/test-journal.ts';

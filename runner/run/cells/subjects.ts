@@ -1,7 +1,8 @@
 /** Which subjects a step has under a plan, and on which host it runs for one. Pure. */
+
+import { ofLab, type Plan, subjectsOf } from '../../../cluster/plan/plan.ts';
 import { MEANINGS } from '../../book/conditions.ts';
 import type { Condition, Manifest, Step } from '../../book/manifest.ts';
-import { ofLab, type Plan, subjectsOf } from '../../plan/plan.ts';
 
 /** A step for a subject. */
 export interface CellRef {

@@ -1,8 +1,8 @@
 /** Which drills of the real book a selection contains. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { Role } from '../../../cluster/plan/plan.ts';
 import { compileBook } from '../../book/compile.ts';
-import type { Role } from '../../plan/plan.ts';
 import { CHECKOUT } from '../../state.ts';
 import type { Selection } from '../runner.ts';
 import { testPlan } from '../testing/book.ts';

@@ -1,8 +1,8 @@
 /** What a cluster that is finished has to do again when machines join it. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { Role } from '../../../cluster/plan/plan.ts';
 import { compileBook } from '../../book/compile.ts';
-import type { Role } from '../../plan/plan.ts';
 import { CHECKOUT, statePaths } from '../../state.ts';
 import { Cells } from '../cells/derive.ts';
 import { History } from '../cells/history.ts';

@@ -1,10 +1,10 @@
 /** What runs by itself when a machine joins. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { Plan, Role } from '../../../cluster/plan/plan.ts';
 import { compileBook } from '../../book/compile.ts';
 import type { Manifest } from '../../book/manifest.ts';
 import type { JournalEvent } from '../../events.ts';
-import type { Plan, Role } from '../../plan/plan.ts';
 import { CHECKOUT, statePaths } from '../../state.ts';
 import { Cells } from '../cells/derive.ts';
 import { History } from '../cells/history.ts';

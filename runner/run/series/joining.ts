@@ -3,9 +3,9 @@
  * book. Without new machines, that's what is left after a removal, or for a machine that was off.
  */
 
+import { contentsOf, followsMachines } from '../../../cluster/plan/variables.ts';
 import { leavesOut } from '../../book/left-out.ts';
 import type { Step } from '../../book/manifest.ts';
-import { contentsOf, followsMachines } from '../../plan/variables.ts';
 import type { Cells } from '../cells/derive.ts';
 import { differing, latest } from '../cells/fold.ts';
 import { Book, type CellRef, hostOf } from '../cells/subjects.ts';

@@ -1,5 +1,5 @@
 /** When a join also runs the steps that let the cluster survive a machine, although the reader hasn't got to them. */
-import type { Role } from '../../plan/plan.ts';
+import type { Role } from '../../../cluster/plan/plan.ts';
 import type { Book } from '../cells/subjects.ts';
 
 /** The fewest machines of which one may fail, and the most copies that Ceph keeps. */

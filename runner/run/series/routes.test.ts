@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import type { Plan } from '../../../cluster/plan/plan.ts';
+import { undecidedIn } from '../../../cluster/plan/safeguards.ts';
 import { compileBook } from '../../book/compile.ts';
 import { routeNamed } from '../../book/routes.ts';
-import type { Plan } from '../../plan/plan.ts';
-import { undecidedIn } from '../../plan/safeguards.ts';
 import { standingOf } from '../../progress.ts';
 import { CHECKOUT } from '../../state.ts';
 import { testPlan } from '../testing/book.ts';

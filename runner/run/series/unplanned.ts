@@ -1,10 +1,10 @@
 /** What a run can't do because the plan lacks a field. Ending without an error would tell a script that it's done. */
 import { KfsError } from '../../../base/errors.ts';
+import type { Plan } from '../../../cluster/plan/plan.ts';
+import { undecidedIn } from '../../../cluster/plan/safeguards.ts';
 import { MEANINGS } from '../../book/conditions.ts';
 import type { Condition, Route } from '../../book/manifest.ts';
 import { isNamed } from '../../book/named.ts';
-import type { Plan } from '../../plan/plan.ts';
-import { undecidedIn } from '../../plan/safeguards.ts';
 import { type Book, unmetCondition } from '../cells/subjects.ts';
 
 /** Throws for a step, a page, or a chapter whose steps all need a field that the plan lacks. */

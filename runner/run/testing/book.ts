@@ -1,7 +1,7 @@
 /** Books and plans for tests of the engine, made from a few words. */
 import { createHash } from 'node:crypto';
+import type { Plan, Role } from '../../../cluster/plan/plan.ts';
 import type { Chapter, Manifest, Step } from '../../book/manifest.ts';
-import type { Plan, Role } from '../../plan/plan.ts';
 
 export interface StepWords extends Partial<Omit<Step, 'check' | 'id' | 'kind'>> {
   check?: string;

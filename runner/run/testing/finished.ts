@@ -1,6 +1,7 @@
 /** A reader who has come to the end of the book, and has kept its examples. */
+
+import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { JournalEvent } from '../../events.ts';
-import type { Plan } from '../../plan/plan.ts';
 import { statePaths } from '../../state.ts';
 import type { Book } from '../cells/subjects.ts';
 import { inputsOf } from '../environment.ts';

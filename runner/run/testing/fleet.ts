@@ -1,8 +1,9 @@
 /** Many machines without one: a journal as if each had done its part of the book. */
+
+import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Manifest } from '../../book/manifest.ts';
 import type { CellStatus, Outcome } from '../../events.ts';
 import { openJournal } from '../../journal/journal.ts';
-import type { Plan } from '../../plan/plan.ts';
 import type { StatePaths } from '../../state.ts';
 import { Book } from '../cells/subjects.ts';
 import { inputsOf } from '../environment.ts';

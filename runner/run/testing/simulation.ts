@@ -1,10 +1,10 @@
 /** The real engine's ordering and refusals without machines: every step succeeds if its needs are proven. */
 
+import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Manifest } from '../../book/manifest.ts';
 import type { JournalEvent } from '../../events.ts';
 import type { Recorded } from '../../journal/journal.ts';
 import type { Machine } from '../../machine/machine.ts';
-import type { Plan } from '../../plan/plan.ts';
 import { statePaths } from '../../state.ts';
 import { unprovenNeed } from '../attempt/unproven-need.ts';
 import { Cells } from '../cells/derive.ts';

@@ -1,7 +1,8 @@
 /** Builds the events of a journal with short calls, and derives the cells from them. */
+
+import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Manifest, Step } from '../../book/manifest.ts';
 import type { Cell, JournalEvent, Outcome, RunMode } from '../../events.ts';
-import type { Plan } from '../../plan/plan.ts';
 import { Cells } from '../cells/derive.ts';
 import { History } from '../cells/history.ts';
 import { Book } from '../cells/subjects.ts';

@@ -2,10 +2,10 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Manifest } from '../../book/manifest.ts';
 import type { RunEvent } from '../../events.ts';
 import { eventually } from '../../machine/testing/sshd.ts';
-import type { Plan } from '../../plan/plan.ts';
 import { createRunner } from '../../run/engine.ts';
 import { testBook } from '../../run/testing/book.ts';
 import { sideMachine } from '../../run/testing/runner-fixture.ts';

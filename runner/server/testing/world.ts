@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Plan } from '../../plan/plan.ts';
+import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Ask, AskType, Question } from '../../protocol/messages.ts';
 import { createRunner } from '../../run/engine.ts';
 import { testBook, testPlan } from '../../run/testing/book.ts';

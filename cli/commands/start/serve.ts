@@ -1,0 +1,210 @@
+/** From the command to the running server, and to its end. */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { formatError, KfsError } from '../../../base/errors.ts';
+import { onInterrupt } from '../../../base/interrupt.ts';
+import { ChapterCheckpoints } from '../../../cluster/in-lab/checkpoints/chapters.ts';
+import { LabPreparer } from '../../../cluster/in-lab/preparer.ts';
+import { labWork } from '../../../cluster/in-lab/work.ts';
+import { openRunner, planOrNull } from '../../../cluster/operate/open.ts';
+import { compileBook } from '../../../runner/book/compile.ts';
+import { isGood } from '../../../runner/events.ts';
+import { buildSite } from '../../../runner/publish/build-site.ts';
+import type { Runner } from '../../../runner/run/runner.ts';
+import {
+  answers,
+  readAddress,
+  removeAddress,
+  type ServerAddress,
+  writeAddress,
+} from '../../../runner/server/address-file.ts';
+import { serveCommands } from '../../../runner/server/commands.ts';
+import { hasDisplay, openBrowser } from '../../../runner/server/open-browser.ts';
+import { assertPortFree, type RunningServer, startServer } from '../../../runner/server/server.ts';
+import { prepareSite } from '../../../runner/server/site-cache.ts';
+import { planChanged, watchBookAndPlan } from '../../../runner/server/watch.ts';
+import { BOOK_FOLDER, CHECKOUT } from '../../../runner/state.ts';
+import { docsFolder, type Globals, paint } from '../../context.ts';
+import { tellDue } from '../../terminal/due.ts';
+import { labLine } from '../../terminal/lab-line.ts';
+import { saveChapterEnd } from '../run/checkpoints.ts';
+import { letMachinesJoin } from './newcomers.ts';
+import { type StartOptions, USUAL_PORT } from './options.ts';
+
+/** Serves until a signal comes; points to the runner that works in this state directory already. */
+export async function start(at: Globals, options: StartOptions): Promise<void> {
+  const port = portOf(options.port);
+  const running = await runningAt(at.paths.server);
+  if (running) return pointTo(running, at, options);
+  // Building the pages can take minutes.
+  if (port) await assertPortFree(port);
+  const { runner, planProblem } = await open(at);
+  let server: RunningServer;
+  try {
+    server = await serve(at, runner, port);
+  } catch (error) {
+    await runner.close();
+    throw error;
+  }
+  server.hub.planProblem = planProblem;
+  saveChapterEnds(at, runner, server.hub);
+  const noCommands = await takeCommands(at, server);
+  writeAddress(at.paths.server, { pid: process.pid, url: server.url, book: nameOf(at.book) });
+  const unwatch = watch(at, server);
+  void runner.resume();
+  tell(server.url, at, options);
+  const lab = prepareLab(at, options, server);
+  const noMore = letMachinesJoin(at, server.hub);
+  const signal = await ended();
+  noMore();
+  noCommands();
+  unwatch();
+  removeAddress(at.paths.server);
+  const halfWay = lab.working;
+  await lab.stop();
+  if (!at.json) process.stderr.write(`\n${goodbye(runner)}${halfWay ? LAB_LATER : ''}\n`);
+  await server.close();
+  await runner.close();
+  // A page that is still closing, or a build, is not waited for.
+  process.exit(signal === 'SIGHUP' ? 129 : 0);
+}
+
+/** As `kfs run` does: who clicks through the book can return to the end of a chapter, too. */
+function saveChapterEnds({ paths }: Globals, runner: Runner, { series }: RunningServer['hub']): void {
+  const checkpoints = new ChapterCheckpoints(paths, false);
+  let saving = Promise.resolve();
+  series.between = () => saving;
+  runner.subscribe((event, cell) => {
+    if (event.type !== 'run.finished' || !cell || !isGood(event.outcome)) return;
+    saving = saving.then(() => saveChapterEnd(checkpoints, runner, cell.step));
+  });
+}
+
+/** A plan that is wrong is no reason to stay away: the page is where it can be corrected. Nothing runs on it. */
+async function open(at: Globals): Promise<{ runner: Runner; planProblem?: string }> {
+  try {
+    return { runner: await openRunner(at) };
+  } catch (error) {
+    if (!(error instanceof KfsError) || error.code !== 'plan-invalid') throw error;
+    return { runner: await openRunner(at, null), planProblem: formatError(error) };
+  }
+}
+
+async function serve(at: Globals, runner: Runner, port: number | undefined): Promise<RunningServer> {
+  const site = await prepareSite(sources(at), () => {
+    if (!at.json) process.stderr.write('kfs: building the pages, because something has changed\n');
+  });
+  const options = { runner, paths: at.paths, site };
+  if (port !== undefined) return startServer({ ...options, port });
+  try {
+    return await startServer({ ...options, port: USUAL_PORT });
+  } catch (error) {
+    if (error instanceof KfsError && error.code === 'usage') return startServer({ ...options, port: 0 });
+    throw error;
+  }
+}
+
+const sources = ({ book, paths }: Globals) => ({
+  ...{ checkout: CHECKOUT, book, cache: join(paths.root, 'site') },
+  build: (from: string, out: string) => buildSite({ book: from, base: '/', out }),
+});
+
+function watch(at: Globals, server: RunningServer): () => void {
+  const inside = join(at.book, 'content');
+  return watchBookAndPlan({
+    ...{ hub: server.hub, setSite: server.setSite, planFile: at.paths.plan },
+    content: existsSync(inside) ? inside : docsFolder(at.book),
+    compile: () => compileBook(at.book),
+    loadPlan: () => planOrNull(at),
+    rebuild: () => prepareSite(sources(at)),
+  });
+}
+
+/** Some file systems have no sockets. The page works there, too. */
+function takeCommands(at: Globals, { hub }: RunningServer): Promise<() => void> {
+  const refresh = async (book?: string) => {
+    planChanged({ hub, loadPlan: () => planOrNull(at) });
+    if (book === undefined || book === hub.runner.manifest().digest) return;
+    hub.runner.setManifest(await compileBook(at.book));
+    hub.announceBook();
+  };
+  return serveCommands(hub, at.paths, refresh).catch((error: Error) => {
+    process.stderr.write(`kfs: \`kfs run\` won't work while this runner runs: ${error.message}\n`);
+    return () => {};
+  });
+}
+
+const LAB_LATER = "\nkfs: the lab wasn't ready yet. The next start continues its preparation.";
+
+/** Behind the served book: nothing waits for it. A book of one's own has no use for our machines. */
+function prepareLab(at: Globals, options: StartOptions, { hub }: RunningServer): LabPreparer {
+  const line = labLine(at.json);
+  const lab = new LabPreparer(labWork(at.paths), state => {
+    hub.lab.show(state);
+    line(state);
+  });
+  hub.lab.retry = () => lab.start();
+  if (options.lab && at.book === CHECKOUT) lab.start();
+  return lab;
+}
+
+/** This book's own name is the same for every version of it that is installed. */
+const nameOf = (book: string): string => (book === CHECKOUT ? BOOK_FOLDER : book);
+
+/** The runner that works in this state directory already. */
+async function runningAt(file: string): Promise<ServerAddress | undefined> {
+  const address = readAddress(file);
+  return address && (await answers(address)) ? address : undefined;
+}
+
+function pointTo(running: ServerAddress, at: Globals, options: StartOptions): void {
+  if (running.book !== nameOf(at.book)) {
+    throw new KfsError(
+      'state-busy',
+      `a runner for another book (${running.book}) is using the state directory ${at.paths.root}`,
+      {
+        next: `end that runner (kill ${running.pid}), or use another directory with --state`,
+      },
+    );
+  }
+  if (at.json)
+    process.stdout.write(`${JSON.stringify({ url: running.url, pid: running.pid, running: true })}\n`);
+  else
+    process.stdout.write(
+      `The runner is already running as process ${running.pid}:\n\n  ${paint('cyan', running.url)}\n\n`,
+    );
+  if (options.open && hasDisplay()) openBrowser(running.url, at.paths.root);
+}
+
+function tell(url: string, at: Globals, options: StartOptions): void {
+  const { root } = at.paths;
+  if (at.json) process.stdout.write(`${JSON.stringify({ url, pid: process.pid, state: root })}\n`);
+  else {
+    process.stdout.write(`\n  ${paint('bold', 'The book and its runner:')} ${paint('cyan', url)}\n\n`);
+    process.stdout.write(`  Your plan, keys, and progress are in ${root}.\n`);
+    process.stdout.write('  Ctrl-C ends the runner. Running steps continue.\n\n');
+    tellDue(at);
+  }
+  if (options.open && hasDisplay()) openBrowser(url, root);
+}
+
+function goodbye(runner: Runner): string {
+  const running = runner.cells().filter(({ status }) => status === 'running');
+  if (running.length === 0) return 'kfs: the runner has ended.';
+  const steps = running.map(({ step, subject }) => `${step} on ${subject}`).join(', ');
+  return `kfs: the runner has ended. Still running: ${steps}. The next start shows the result.`;
+}
+
+function ended(): Promise<NodeJS.Signals> {
+  return new Promise(done => onInterrupt(done, ['SIGINT', 'SIGTERM', 'SIGHUP']));
+}
+
+function portOf(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const port = Number(text);
+  if (Number.isInteger(port) && port >= 0 && port <= 65535) return port;
+  throw new KfsError('usage', `${text} isn't a valid port`, {
+    next: 'use a number from 1 to 65535, or 0 for any free port',
+  });
+}

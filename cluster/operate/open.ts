@@ -1,0 +1,77 @@
+/** Opens book, plan and run engine for a command; compiler and engine are loaded only then. */
+
+import { KfsError } from '../../base/errors.ts';
+import { namesNear } from '../../base/near.ts';
+import type { Manifest } from '../../runner/book/manifest.ts';
+import { namesIn } from '../../runner/book/named.ts';
+import { refuseRetired } from '../../runner/book/retired.ts';
+import { isServed } from '../../runner/control/socket.ts';
+import type { Runner } from '../../runner/run/runner.ts';
+import type { Workspace } from '../../runner/state.ts';
+import { loadPlanIfAny } from '../plan/load.ts';
+import type { Plan } from '../plan/plan.ts';
+
+/** The plan of the state directory, or null while there is none; an invalid one throws. */
+export const planOrNull = (workspace: Workspace): Plan | null => loadPlanIfAny(workspace.paths.plan);
+
+/** The plan between two steps; undefined while it cannot be read, which its own check tells better. */
+export function planOnDisk(workspace: Workspace): Plan | null | undefined {
+  try {
+    return planOrNull(workspace);
+  } catch {
+    return undefined;
+  }
+}
+
+/** `plan` is read from the state directory unless it is given. */
+export async function openRunner(workspace: Workspace, plan?: Plan | null): Promise<Runner> {
+  const [{ compileBook }, { createRunner }, { labPower }, { MirroredMachine }, { buildAhead }] =
+    await Promise.all([
+      import('../../runner/book/compile.ts'),
+      import('../../runner/run/engine.ts'),
+      import('../in-lab/power.ts'),
+      import('./mirrored-machine.ts'),
+      import('./build-ahead.ts'),
+    ]);
+  const manifest = await compileBook(workspace.book);
+  const { paths } = workspace;
+  const runner = await createRunner({
+    manifest,
+    plan: plan === undefined ? planOrNull(workspace) : plan,
+    planOnDisk: () => planOnDisk(workspace),
+    paths,
+    machines: name =>
+      name === 'workstation'
+        ? null
+        : new MirroredMachine({ name, configFile: paths.sshConfig }, paths.mirror),
+    power: labPower(paths),
+  });
+  buildAhead(runner, paths);
+  return runner;
+}
+
+/** For a command that also works while `kfs start` runs, by handing its work to that runner. */
+export async function openOrAttach(workspace: Workspace): Promise<Runner> {
+  if (!(await isServed(workspace.paths))) return openRunner(workspace);
+  const [{ compileBook }, { attach }] = await Promise.all([
+    import('../../runner/book/compile.ts'),
+    import('../../runner/control/attached.ts'),
+  ]);
+  const manifest = await compileBook(workspace.book);
+  const plan = planOrNull(workspace);
+  return (
+    (await attach(manifest, workspace.paths, () => planOnDisk(workspace) ?? plan)) ?? openRunner(workspace)
+  );
+}
+
+/** Refuses what names nothing in the book, with the nearest names. */
+export function assertKnown(manifest: Manifest, what: string[]): void {
+  const known = namesIn(manifest);
+  const unknown = what.find(name => !known.includes(name));
+  if (unknown === undefined) return;
+  refuseRetired(manifest, unknown);
+  const near = namesNear(unknown, known);
+  throw new KfsError('step-unknown', `the book has no step, page, chapter, or part named ${unknown}`, {
+    next: near.length > 0 ? `did you mean ${near.join(', ')}?` : '`kfs status` lists all steps',
+  });
+}

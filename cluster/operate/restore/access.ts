@@ -1,0 +1,39 @@
+/** The step `restore-people` has deleted other people's accounts. Their RoleBindings still say whose these were. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { z } from 'zod';
+import type { StatePaths } from '../../../runner/state.ts';
+import { listGrants } from '../access/grants.ts';
+import { bookKubectl, getAll } from '../access/kubectl.ts';
+
+const bindingSchema = z
+  .object({ metadata: z.object({ namespace: z.string(), labels: z.object({ 'kfs/account': z.string() }) }) })
+  .transform(({ metadata }) => ({ namespace: metadata.namespace, account: metadata.labels['kfs/account'] }));
+
+/** Deletes those bindings, and returns a line for each account. */
+export async function clearEndedAccess(paths: StatePaths): Promise<string[]> {
+  if (!existsSync(join(paths.bin, 'kubectl'))) return [];
+  const kubectl = bookKubectl(paths);
+  const bindings = await getAll(
+    kubectl,
+    bindingSchema,
+    'rolebindings',
+    '--all-namespaces',
+    '--selector=kfs/account',
+  );
+  const valid = (await listGrants(kubectl)).map(({ account }) => account);
+  const ended = new Map(
+    bindings.filter(one => !valid.includes(one.account)).map(one => [one.account, one.namespace]),
+  );
+  for (const [account, namespace] of ended)
+    await kubectl([
+      'delete',
+      'rolebindings',
+      `--namespace=${namespace}`,
+      `--selector=kfs/account=${account}`,
+    ]);
+  return [...ended].map(
+    ([account, namespace]) =>
+      `The access of ${account} has ended. Unless you had revoked it, give it again: kfs kubeconfig --for NAME --namespace ${namespace}`,
+  );
+}

@@ -1,0 +1,24 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { statePaths } from '../../runner/state.ts';
+import { adviceOnBackup } from './unsaved.ts';
+
+test('whoever has a backup is told when it lacks a key', t => {
+  const root = mkdtempSync(join(tmpdir(), 'kfs-unsaved-'));
+  t.after(() => rmSync(root, { recursive: true, force: true }));
+  const paths = statePaths(root);
+  const write = (file: string, at: number) => {
+    writeFileSync(file, '');
+    utimesSync(file, at, at);
+  };
+  mkdirSync(join(paths.pki, 'machines'), { recursive: true });
+  write(join(paths.pki, 'machines', 'n1.key'), 1000);
+  assert.equal(adviceOnBackup(paths), undefined, 'there is no backup yet');
+  write(join(root, 'backup-with-root.pem'), 900);
+  assert.match(adviceOnBackup(paths) ?? '', /kfs run trust-backup/);
+  write(join(root, 'backup.pem'), 1100);
+  assert.equal(adviceOnBackup(paths), undefined);
+});

@@ -13,7 +13,7 @@ parts:
 `;
 const PAGE = `---\ntitle: One\n---\n
 ${fence('gate="needed" on="workstation"', 'true')}
-${fence('show="taught" on="workstation" lesson', 'echo "port 80 is taken"; false')}
+${fence('show="taught" on="workstation" optional="lesson"', 'echo "port 80 is taken"; false')}
 ## What can go wrong
 
 | You see | It means | Do |

@@ -23,7 +23,7 @@ const folds = (source: string): string[] =>
   );
 
 test('a fold holds its prose and its step, and changes no digest', () => {
-  const step = show('again', 'on="first" several');
+  const step = show('again', 'on="first" when="several"');
   const source = `${COMMON}<Fold title="Rejoin" when="you replace a machine">\n\nWhy.\n\n${step}</Fold>\n`;
   assert.deepEqual(folds(source), ['Rejoin Only if you replace a machine']);
   assert.match(render(source), /<\/summary>.*Why\..*data-step="again".*<\/details>/s);
@@ -33,7 +33,7 @@ test('a fold holds its prose and its step, and changes no digest', () => {
 
 test('the condition follows from the steps, if they share one', () => {
   const fold = (steps: string) => folds(`${COMMON}<Fold title="T">\n\n${steps}</Fold>\n`);
-  const several = show('c', 'on="first" several');
+  const several = show('c', 'on="first" when="several"');
   assert.deepEqual(fold(several + show('d', 'on="new etcd"')), [
     'T Only if your cluster has several machines (plan)',
   ]);
@@ -43,7 +43,7 @@ test('the condition follows from the steps, if they share one', () => {
 });
 
 test('a step for several machines folds by itself, except on a page about them', () => {
-  const several = show('c', 'on="first" several');
+  const several = show('c', 'on="first" when="several"');
   assert.deepEqual(folds(COMMON + several), ['c Only if your cluster has several machines (plan)']);
   assert.deepEqual(folds(show('a') + several), []);
 });

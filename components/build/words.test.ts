@@ -24,7 +24,7 @@ test('where a step runs, in words', () => {
 
 test('what to know before it runs', () => {
   const step = one(
-    'step="a" on="all" hands="2m" destroys="the disk" reboots either="x" notrun several inturn',
+    'step="a" on="all" hands="2m" destroys="the disk" reboots either="x" notrun when="several" inturn',
   );
   const alone = { several: false };
   assert.deepEqual(noticeWords(step, alone), [
@@ -38,7 +38,7 @@ test('what to know before it runs', () => {
   ]);
   const usual = one('step="a" on="all" inturn');
   assert.deepEqual(noticeWords(usual, alone), ['With several machines, one at a time.']);
-  assert.deepEqual(noticeWords(one('event="a" on="first" inturn drill'), alone), [
+  assert.deepEqual(noticeWords(one('event="a" on="first" inturn optional="drill"'), alone), [
     'A drill: on real machines, it runs only if you ask for it.',
   ]);
 });
@@ -49,11 +49,13 @@ test('what a reader without the runner must know: limits of time, and what to re
     'May need up to 2 min to pass.',
     'Time limit: 1 h 30 min.',
   ]);
-  assert.deepEqual(words('step="a" on="workstation" byhand'), ['Run it again when you add a machine.']);
+  assert.deepEqual(words('step="a" on="workstation" optional="byhand"'), [
+    'Run it again when you add a machine.',
+  ]);
 });
 
 test('a page about several machines need not say so at each step', () => {
-  assert.deepEqual(noticeWords(one('step="a" on="first" several'), { several: true }), []);
+  assert.deepEqual(noticeWords(one('step="a" on="first" when="several"'), { several: true }), []);
 });
 
 test('a record of another text is said to be one', () => {

@@ -20,7 +20,7 @@ export const DEFAULT_SETTLE_MS = 0;
 /** Read by the page alone: a frame's title, long lines wrapped, the recorded output open. */
 const DISPLAY = ['title', 'wrap', 'output'];
 
-type Form = 'place' | 'ids' | 'duration' | 'words' | 'id' | 'flag' | 'flag or id' | 'conditions';
+type Form = 'place' | 'ids' | 'duration' | 'words' | 'id' | 'flag' | 'flag or id' | 'conditions' | 'reasons';
 export const FORMS: Record<string, { form: Form; kinds: readonly StepKind[] }> = {
   on: { form: 'place', kinds: KINDS },
   for: { form: 'place', kinds: KINDS },
@@ -34,22 +34,25 @@ export const FORMS: Record<string, { form: Form; kinds: readonly StepKind[] }> =
   either: { form: 'id', kinds: ['step', 'event', 'gate'] },
   unless: { form: 'id', kinds: ['step'] },
   notrun: { form: 'flag', kinds: KINDS },
-  lab: { form: 'flag', kinds: KINDS },
   later: { form: 'flag', kinds: ['step', 'gate'] },
   when: { form: 'conditions', kinds: KINDS },
-  several: { form: 'flag', kinds: KINDS },
-  dhcp: { form: 'flag', kinds: KINDS },
   inturn: { form: 'flag or id', kinds: ['step', 'event', 'gate'] },
   installs: { form: 'flag', kinds: ['step', 'event'] },
   restarts: { form: 'ids', kinds: ['step', 'event'] },
   founds: { form: 'id', kinds: ['step'] },
-  drill: { form: 'flag', kinds: KINDS },
-  lesson: { form: 'flag', kinds: ['event', 'show'] },
-  example: { form: 'flag', kinds: KINDS },
+  optional: { form: 'reasons', kinds: KINDS },
   migrates: { form: 'flag', kinds: ['event'] },
-  asked: { form: 'flag', kinds: ['event'] },
-  allmachines: { form: 'flag', kinds: ['gate'] },
-  byhand: { form: 'flag', kinds: ['step'] },
+};
+
+/** The values of `optional`: why the runner may leave a step out, and which kinds may say so. */
+export const REASONS: Record<string, readonly StepKind[]> = {
+  drill: KINDS,
+  lesson: ['event', 'show'],
+  example: KINDS,
+  asked: ['event'],
+  byhand: ['step'],
+  allmachines: ['gate'],
+  lab: KINDS,
 };
 
 /** Lower case words joined by single hyphens: `etcd-start`. */
@@ -148,15 +151,19 @@ function checkAttribute(
       attributeFinding(place, `\`${name}\` on a ${kind}`, `only ${known.kinds.join(' and ')} may have it`),
     ];
   if (repeated) return [attributeFinding(place, `\`${name}\` twice`, 'keep only one')];
-  const problem = valueProblem(known.form, value);
+  const problem = valueProblem(known.form, value, kind);
   if (!problem) return [];
   const rule = known.form === 'place' ? 'place' : 'attribute';
   return [{ ...attributeFinding(place, `\`${name}\`: ${problem.what}`, problem.mend), rule }];
 }
 
-function valueProblem(form: Form, value: string | true): { what: string; mend: string } | null {
+function valueProblem(
+  form: Form,
+  value: string | true,
+  kind: StepKind,
+): { what: string; mend: string } | null {
   if (form === 'flag') return value === true ? null : { what: 'takes no value', mend: 'write only the word' };
-  if (form === 'flag or id') return value === true ? null : valueProblem('id', value);
+  if (form === 'flag or id') return value === true ? null : valueProblem('id', value, kind);
   const text = value === true ? '' : value;
   if (text.trim() === '') return { what: 'has no value', mend: 'write it as name="value"' };
   if (form === 'place' && !PLACES.includes(text))
@@ -169,6 +176,14 @@ function valueProblem(form: Form, value: string | true): { what: string; mend: s
       .every(word => CONDITIONS.some(known => known === word))
   )
     return { what: `unknown condition in \`${text}\``, mend: `use ${CONDITIONS.join(', ')}` };
+  if (form === 'reasons') {
+    const allowed = Object.keys(REASONS).filter(reason => REASONS[reason]!.includes(kind));
+    const wrong = text
+      .trim()
+      .split(/\s+/)
+      .find(word => !allowed.includes(word));
+    if (wrong) return { what: `\`${wrong}\` isn't for this ${kind}`, mend: `use ${allowed.join(', ')}` };
+  }
   if (form === 'duration' && parseDuration(text) === null)
     return {
       what: `\`${text}\` isn't a duration`,

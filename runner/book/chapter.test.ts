@@ -15,7 +15,7 @@ description: The memory.
 
 ## Start *it*
 
-\`\`\`sh step="etcd-start" on="workstation" for='etcd' needs="a b" timeout="2m" settle=30s reboots destroys="the disk" hands="90s" either="way" notrun lab later
+\`\`\`sh step="etcd-start" on="workstation" for='etcd' needs="a b" timeout="2m" settle=30s reboots destroys="the disk" hands="90s" either="way" notrun optional="lab" later
 echo $KFS_MACHINE \${KFS_CLUSTER}
 \`\`\`
 
@@ -206,6 +206,10 @@ test('what is wrong with a fence is said at its place', () => {
     [
       fence('gate="a" on="first" timeout="soon"', 'x'),
       ["1:29 attribute: `timeout`: `soon` isn't a duration"],
+    ],
+    [
+      fence('gate="a" on="first" optional="drill lesson"', 'x'),
+      ["1:29 attribute: `optional`: `lesson` isn't for this gate"],
     ],
     [fence('gate="a" on="first" notrun="yes"', 'x'), ['1:29 attribute: `notrun`: takes no value']],
     [fence('gate="a" on="first" needs', 'x'), ['1:29 attribute: `needs`: has no value']],

@@ -74,8 +74,8 @@ function toStep(read: ReadFence, at: Pick<Step, 'chapter' | 'page'>, check: Chec
   };
   const duration = (name: string): number | undefined => parseDuration(words(name) ?? '') ?? undefined;
   const list = (name: string): string[] | undefined => words(name)?.trim().split(/\s+/);
-  // A condition may also be written as a flag of its own.
-  const when = CONDITIONS.filter(name => list('when')?.includes(name) || read.values.has(name));
+  const when = CONDITIONS.filter(name => list('when')?.includes(name));
+  const reasons = list('optional') ?? [];
   const step: Omit<Step, 'digest'> = {
     id: read.id,
     kind: read.kind as StepKind,
@@ -91,20 +91,20 @@ function toStep(read: ReadFence, at: Pick<Step, 'chapter' | 'page'>, check: Chec
     ...optional('either', words('either')),
     ...optional('unless', words('unless')),
     ...(read.values.has('notrun') ? { notRun: true } : {}),
-    ...(read.values.has('lab') ? { labOnly: true } : {}),
+    ...(reasons.includes('lab') ? { labOnly: true } : {}),
     ...(read.values.has('later') ? { later: true } : {}),
     ...(when.length > 0 ? { when } : {}),
     ...(read.values.has('inturn') ? { turn: words('inturn') ?? read.id } : {}),
     ...(read.values.has('installs') ? { installs: true } : {}),
     ...optional('restarts', list('restarts')),
     ...optional('founds', words('founds')),
-    ...(read.values.has('drill') ? { drill: true } : {}),
-    ...(read.values.has('lesson') ? { lesson: true } : {}),
-    ...(read.values.has('example') ? { example: true } : {}),
-    ...(read.values.has('asked') ? { asked: true } : {}),
+    ...(reasons.includes('drill') ? { drill: true } : {}),
+    ...(reasons.includes('lesson') ? { lesson: true } : {}),
+    ...(reasons.includes('example') ? { example: true } : {}),
+    ...(reasons.includes('asked') ? { asked: true } : {}),
     ...(read.values.has('migrates') ? { migrates: true } : {}),
-    ...(read.values.has('allmachines') ? { allMachines: true } : {}),
-    ...(read.values.has('byhand') ? { byHand: true } : {}),
+    ...(reasons.includes('allmachines') ? { allMachines: true } : {}),
+    ...(reasons.includes('byhand') ? { byHand: true } : {}),
     text: fence.text,
     ...optional('check', check),
     variables: variablesOf([fence.text, check?.text, ...buildsOf(words('built'))].join('\n')),

@@ -41,7 +41,7 @@ test('it ends when no armed machine is left', async t => {
 test("it ends with status 1 if waiting can't help, and `install status` says why", async t => {
   // Lint refuses this book: a join never runs a drill.
   const steps =
-    step('shake', 'true', 'on="workstation" drill') +
+    step('shake', 'true', 'on="workstation" optional="drill"') +
     step('os-config', 'true', 'on="workstation" for="all" needs="shake"');
   const book = bookFolder(t, {
     'docs/01-one.mdx': steps.replace(' needs="shake"', ''),

@@ -16,7 +16,7 @@ type Problem = Omit<Finding, 'place'>;
 
 function problemOfStep({ id, kind, values }: ReadFence, all: readonly ReadFence[]): Problem | null {
   if (kind !== 'step' && kind !== 'event') return null;
-  if (kind === 'event' && (values.has('lesson') || values.has('drill'))) return null;
+  if (kind === 'event' && /lesson|drill/.test(String(values.get('optional')))) return null;
   if (all.some(other => other.kind === 'check' && other.id === id)) return null;
   return {
     rule: 'step-check',

@@ -28,13 +28,17 @@ test('a read-only step may look, and may not delete, restart, or push', () => {
 });
 
 test("a lesson deletes no namespace that could be the reader's", () => {
-  assert.deepEqual(rulesOf('event="one" lesson', 'kubectl delete namespace token'), ['own-namespace']);
-  assert.deepEqual(rulesOf('event="one" drill', 'kubectl delete --wait ns/token'), ['own-namespace']);
-  assert.deepEqual(rulesOf('event="one" lesson', 'kubectl delete namespace kfs-token'), []);
+  assert.deepEqual(rulesOf('event="one" optional="lesson"', 'kubectl delete namespace token'), [
+    'own-namespace',
+  ]);
+  assert.deepEqual(rulesOf('event="one" optional="drill"', 'kubectl delete --wait ns/token'), [
+    'own-namespace',
+  ]);
+  assert.deepEqual(rulesOf('event="one" optional="lesson"', 'kubectl delete namespace kfs-token'), []);
 });
 
 test('a show that becomes the event of a lesson needs no check, and keeps its runs', () => {
-  const [show, lesson, event] = ['show="one"', 'event="one" lesson', 'event="one"'].map(fence =>
+  const [show, lesson, event] = ['show="one"', 'event="one" optional="lesson"', 'event="one"'].map(fence =>
     compiled(fence, 'git push'),
   );
   assert.equal(lesson!.steps[0]!.digest, show!.steps[0]!.digest);

@@ -34,7 +34,7 @@ function changesInShow(step: Step): Finding[] {
       rule: 'read-only',
       what: `the read-only step \`${step.id}\` changes something`,
       why: 'the page promises that it is harmless',
-      mend: `write event="${step.id}", with \`lesson\` or \`drill\``,
+      mend: `write event="${step.id}", with optional="lesson" or "drill"`,
     },
   ];
 }

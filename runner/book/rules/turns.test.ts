@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { CHECKOUT } from '../../state.ts';
-import { FORMS } from '../attributes.ts';
+import { FORMS, REASONS } from '../attributes.ts';
 import { compileChapter } from '../chapter.ts';
 import { lintBook } from '../lint.ts';
 import { bookFolder, fence, step } from '../testing/books.ts';
@@ -47,7 +47,7 @@ test('a restart is declared, and is in a turn if others depend on the service', 
 test('the steps of a turn are adjacent, no step needs a drill, and hooks name steps', async t => {
   const steps = [
     step('a', 'true', 'on="all" inturn="t"'),
-    step('b', 'true', 'on="all" drill'),
+    step('b', 'true', 'on="all" optional="drill"'),
     step('c', 'true', 'on="all" inturn="t" needs="b"'),
   ];
   assert.deepEqual((await found(t, steps, 'hooks: { config: a, remove: gone }')).sort(), [
@@ -59,7 +59,7 @@ test('the steps of a turn are adjacent, no step needs a drill, and hooks name st
 
 test('a procedure names steps, and one that must be asked for needs no turn', async t => {
   const steps = [
-    fence('event="a" on="all" restarts="etcd" asked', RESTART),
+    fence('event="a" on="all" restarts="etcd" optional="asked"', RESTART),
     fence('check="a"', 'true'),
     HEALTH,
   ];
@@ -68,13 +68,12 @@ test('a procedure names steps, and one that must be asked for needs no turn', as
   ]);
 });
 
-test('the former flags mean the same as `when`, and no declaration changes a digest', () => {
+test('`when` takes several conditions, and no declaration changes a digest', () => {
   const compiled = (meta: string) => compileChapter(step('s', 'true', `on="all" ${meta}`), 'c.mdx');
-  for (const meta of ['several dhcp', 'when="dhcp several"'])
-    assert.deepEqual(compiled(meta).steps[0]!.when, ['several', 'dhcp']);
+  assert.deepEqual(compiled('when="dhcp several"').steps[0]!.when, ['several', 'dhcp']);
   assert.match(compiled('when="many"').findings[0]!.what, /unknown condition/);
   assert.equal(
-    compiled('when="several" drill inturn="t" installs restarts="x"').steps[0]!.digest,
+    compiled('when="several" optional="drill" inturn="t" installs restarts="x"').steps[0]!.digest,
     compiled('').steps[0]!.digest,
   );
 });
@@ -82,7 +81,7 @@ test('the former flags mean the same as `when`, and no declaration changes a dig
 test('CONTRIBUTING.md explains every attribute', () => {
   const guide = readFileSync(join(CHECKOUT, 'CONTRIBUTING.md'), 'utf8');
   assert.deepEqual(
-    Object.keys(FORMS).filter(name => !new RegExp(`\`${name}[=\`]`).test(guide)),
+    Object.keys({ ...FORMS, ...REASONS }).filter(name => !new RegExp(`\`${name}[=\`]`).test(guide)),
     [],
   );
 });

@@ -19,6 +19,14 @@ export interface Edition {
 }
 
 export const EDITIONS: Edition[] = [
+  // It had no trash, and its certificates expired after a year.
+  {
+    name: 'edition-1.1.0',
+    commit: '24fa0b4f4fae6460813dd5f5942e8180ddc62082',
+    minutes: 40,
+    disk: '32',
+    machines: 3,
+  },
   // Its backups, alerts, and routes borrowed the certificates of other components.
   {
     name: 'edition-1.0.0',

@@ -18,6 +18,7 @@ const PACKAGES = [
   'node-pty',
   'satteri',
   'sirv',
+  'unbash',
   'write-file-atomic',
   'ws',
   'yaml',

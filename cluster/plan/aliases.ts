@@ -1,19 +1,7 @@
 /** Anchors (`&worker`) and aliases (`*worker`) in a YAML text. */
-import { type Alias, type Document, isAlias, isMap, isPair, isSeq, type Node, visit } from 'yaml';
+import { type Alias, type Document, isMap, isPair, isSeq, type Node, visit } from 'yaml';
+import { aliasTargets } from '../../base/yaml-source.ts';
 import { columnOf, endOf, eolOf, flowText, keyOf, startOf } from './yaml-text.ts';
-
-/** Resolves all aliases in one pass. The library's `resolve` walks the whole document for each one. */
-export function aliasTargets(document: Document): Map<Alias, Node | undefined> {
-  const anchors = new Map<string, Node>();
-  const targets = new Map<Alias, Node | undefined>();
-  visit(document, {
-    Node(_key, node) {
-      if (isAlias(node)) targets.set(node, anchors.get(node.source));
-      else if (node.anchor) anchors.set(node.anchor, node);
-    },
-  });
-  return targets;
-}
 
 /** Writes out the values that the rest of the text takes from anchors in `leaving`, so that it can be removed. */
 export function expandAliasesOf(text: string, document: Document, leaving: Node): string {

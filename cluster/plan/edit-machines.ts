@@ -1,8 +1,8 @@
 /** Adds or removes machines for a command. Nobody sees the text of a refused change, so errors never point into it. */
 import { formatPlace, KfsError } from '../../base/errors.ts';
+import { placeOf, readSource } from '../../base/yaml-source.ts';
 import { editPlan, machineNames, type PlanEdit } from './edit.ts';
 import type { Plan } from './plan.ts';
-import { placeOf, readSource } from './source.ts';
 
 type MachineEdit = Exclude<PlanEdit, { path: unknown }>;
 

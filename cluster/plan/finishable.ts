@@ -1,8 +1,9 @@
 /** What keeps a valid plan from the book's end. Such a plan still loads, so that a cluster made with it keeps working. */
+
+import { placeOf, readSource } from '../../base/yaml-source.ts';
 import LIMITS from '../../software/os-image/dracut/35kfs/disk-limits.json' with { type: 'json' };
 import { type ParsedPlan, parsePlan } from './load.ts';
 import { subjectsOf } from './plan.ts';
-import { placeOf, readSource } from './source.ts';
 
 /** As `parsePlan`, for whoever checks a plan or writes a new one. */
 export function parseFinishablePlan(text: string, file: string): ParsedPlan {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { readSource } from '../../base/yaml-source.ts';
 import { gitops, gitopsRules, knownHost } from './gitops.ts';
 import type { Draft } from './rule.ts';
-import { readSource } from './source.ts';
 
 const KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8g';
 const GOOD = { repository: 'ssh://git@nas.example.org/srv/apps.git', hostKey: KEY, namespaces: ['feeds'] };

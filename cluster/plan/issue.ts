@@ -1,22 +1,9 @@
 /** What is wrong with a plan, and the error that carries it. */
-import { formatPlace, KfsError, type Place } from '../../base/errors.ts';
+import { formatPlace, KfsError } from '../../base/errors.ts';
+import type { YamlIssue, YamlPath } from '../../base/yaml-source.ts';
 
-/** Where in the plan, e.g. `['machines', 0, 'mac']`. */
-export type PlanPath = (string | number)[];
-
-export interface PlanIssue {
-  path: PlanPath;
-  place: Place;
-  what: string;
-  next: string;
-}
-
-/** `machines[0].mac`, as people write it. */
-export const formatPath = (path: PlanPath): string =>
-  path.reduce<string>(
-    (text, step) => (typeof step === 'number' ? `${text}[${step}]` : text ? `${text}.${step}` : step),
-    '',
-  );
+export type PlanPath = YamlPath;
+export type PlanIssue = YamlIssue;
 
 const SHOWN = 50;
 

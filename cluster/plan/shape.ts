@@ -1,11 +1,10 @@
 /** The schema's findings in the words of a person, each at its line. */
 import type { z } from 'zod';
 import { namesNear } from '../../base/near.ts';
+import { formatPath, placeOf, type Source } from '../../base/yaml-source.ts';
 import type { PlanIssue, PlanPath } from './issue.ts';
-import { formatPath } from './issue.ts';
 import { correctionOf } from './near-miss.ts';
 import { fieldSchema } from './schema.ts';
-import { placeOf, type Source } from './source.ts';
 
 type Finding = z.core.$ZodIssue;
 

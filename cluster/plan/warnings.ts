@@ -1,10 +1,11 @@
 /** What a valid plan probably doesn't mean. Earlier editions accepted it, so it isn't refused. */
+
+import { placeOf, readSource } from '../../base/yaml-source.ts';
 import { formatOf, migratePlan, PLAN_FORMAT } from '../migrations/plan.ts';
 import type { PlanIssue } from './issue.ts';
 import type { Plan } from './plan.ts';
 import type { Finding } from './rule.ts';
 import { valueAt } from './shape.ts';
-import { placeOf, readSource } from './source.ts';
 
 export function planWarnings(plan: Plan, text: string, file: string): PlanIssue[] {
   const source = readSource(text, file);

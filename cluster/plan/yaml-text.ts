@@ -9,7 +9,7 @@ import {
   parseDocument,
   stringify,
 } from 'yaml';
-import { MAX_ALIASES } from './limits.ts';
+import { MAX_ALIASES } from '../../base/yaml-source.ts';
 
 /** Any data; what cannot be read is nothing. */
 export function plainData(text: string): Record<string, unknown> {

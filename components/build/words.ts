@@ -1,8 +1,8 @@
 /** A step's line on the page, in words: where it runs and what to know before pressing Run. */
 
 import { duration, unbroken } from '../../base/duration.ts';
+import { againForNewMachines } from '../../cluster/plan/growth.ts';
 import { DEFAULT_TIMEOUT_MS } from '../../runner/book/attributes.ts';
-import { againForNewMachines } from '../../runner/book/growth.ts';
 import type { Step } from '../../runner/book/manifest.ts';
 
 const MACHINES: Record<string, string> = {

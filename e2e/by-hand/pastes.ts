@@ -1,7 +1,7 @@
 /** Which step a reader pastes for which machine, by the rules of the page *Running the steps by hand*. Pure. */
 
+import { againForNewMachines } from '../../cluster/plan/growth.ts';
 import type { Plan } from '../../cluster/plan/plan.ts';
-import { againForNewMachines } from '../../runner/book/growth.ts';
 import type { Step } from '../../runner/book/manifest.ts';
 import { subjectsOfStep } from '../../runner/run/cells/subjects.ts';
 

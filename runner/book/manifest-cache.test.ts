@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { testFolder } from '../../software/testing/folder.ts';
 import { compileBook } from './compile.ts';
 import { cachedManifest } from './manifest-cache.ts';
+import { bookFolder } from './testing/books.ts';
 
 test('the cache never gives a text that the page no longer has', async t => {
-  const book = testFolder(t);
+  const book = bookFolder(t, {});
   for (const name of ['node_modules', 'content/docs/part']) mkdirSync(join(book, name), { recursive: true });
   writeFileSync(
     join(book, 'content/book.yaml'),

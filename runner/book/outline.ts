@@ -1,6 +1,6 @@
 /** The book's parts and chapters in reading order, from `content/book.yaml`, or by name for a folder without one. */
 
-import type { Source } from '../../cluster/plan/source.ts';
+import type { Source } from '../../base/yaml-source.ts';
 import type { Finding } from './finding.ts';
 import { type Repository, repositoryOf } from './repository.ts';
 import { NO_SETTINGS, readSettings, type Settings } from './schema.ts';

@@ -2,11 +2,9 @@
 import { z } from 'zod';
 import { parseDuration } from '../../base/duration.ts';
 import { namesNear } from '../../base/near.ts';
-import { formatPath, type PlanPath } from '../../cluster/plan/issue.ts';
-import { SAFEGUARDS } from '../../cluster/plan/safeguards.ts';
-import { placeOf, readSource, type Source } from '../../cluster/plan/source.ts';
+import { formatPath, placeOf, readSource, type Source, type YamlPath } from '../../base/yaml-source.ts';
 import type { Finding } from './finding.ts';
-import type { Hooks } from './manifest.ts';
+import { CONDITIONS, type Hooks } from './manifest.ts';
 import { repositoryOf } from './repository.ts';
 
 /** The message about an unknown key is the list of the known ones. */
@@ -32,7 +30,7 @@ const route = fields({
   /** Pages whose lessons are on the route, too. */
   lessons: names.default([]),
   /** The route isn't finished until the plan has these fields, if only with `none`. */
-  needs: z.array(z.enum(SAFEGUARDS)).optional(),
+  needs: z.array(z.enum(CONDITIONS)).optional(),
   /** The last step. */
   to: text.optional(),
   /** What follows the last step: a place on a page, and the command that shows the same in a terminal. */
@@ -100,7 +98,7 @@ export function readSettings(
 const KINDS: Record<string, string> = { string: 'text', array: 'a list', boolean: 'true or false' };
 
 function problemsOf(issue: z.core.$ZodIssue, source: Source): Omit<Finding, 'rule' | 'why'>[] {
-  const path = issue.path as PlanPath;
+  const path = issue.path as YamlPath;
   if (issue.code === 'unrecognized_keys')
     return issue.keys.map(key => ({
       place: placeOf(source, [...path, key], 'key'),

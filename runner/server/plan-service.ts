@@ -2,11 +2,11 @@
 import { existsSync } from 'node:fs';
 import { parse } from 'yaml';
 import { KfsError } from '../../base/errors.ts';
+import { MAX_ALIASES } from '../../base/yaml-source.ts';
 import { PLAN_FORMAT } from '../../cluster/migrations/plan.ts';
 import { createPlan, editPlan, planDigest, savePlan } from '../../cluster/plan/edit.ts';
 import { parseFinishablePlan } from '../../cluster/plan/finishable.ts';
 import type { PlanIssue } from '../../cluster/plan/issue.ts';
-import { MAX_ALIASES } from '../../cluster/plan/limits.ts';
 import { readPlanText } from '../../cluster/plan/load.ts';
 import { nextMachines } from '../../cluster/plan/next-machines.ts';
 import type { Plan } from '../../cluster/plan/plan.ts';

@@ -1,6 +1,5 @@
 /** Every name in `book.yaml` must lead to something in the book, and only to one thing. */
-import { formatPath, type PlanPath } from '../../../cluster/plan/issue.ts';
-import { placeOf } from '../../../cluster/plan/source.ts';
+import { formatPath, placeOf, type YamlPath } from '../../../base/yaml-source.ts';
 import type { Finding } from '../finding.ts';
 import type { Manifest } from '../manifest.ts';
 import { namesIn } from '../named.ts';
@@ -10,7 +9,7 @@ import { suggestion } from '../schema.ts';
 export function referenceFindings({ settings, source }: Outline, book: Manifest): Finding[] {
   if (!source) return [];
   const findings: Finding[] = [];
-  const report = (path: PlanPath, what: string, mend: string) => {
+  const report = (path: YamlPath, what: string, mend: string) => {
     const rule = ['hooks', 'procedures', 'included'].includes(String(path[0])) ? 'hooks' : 'outline';
     const place = placeOf(source, path);
     findings.push({
@@ -27,7 +26,7 @@ export function referenceFindings({ settings, source }: Outline, book: Manifest)
     page: book.chapters.flatMap(({ pages }) => pages.map(({ slug }) => slug)),
     'part, page, or step': namesIn(book),
   };
-  const expect = (kind: keyof typeof known, path: PlanPath, value: string | string[] = []) => {
+  const expect = (kind: keyof typeof known, path: YamlPath, value: string | string[] = []) => {
     for (const [index, name] of [value].flat().entries()) {
       if (known[kind].includes(name)) continue;
       const mend = suggestion(name, known[kind]) ?? `name a ${kind} of this book`;
@@ -35,7 +34,7 @@ export function referenceFindings({ settings, source }: Outline, book: Manifest)
     }
   };
   const seen = new Set<string>();
-  const once = (path: PlanPath, name: string) => {
+  const once = (path: YamlPath, name: string) => {
     if (seen.has(`${path[0]} ${name}`)) report(path, `repeats \`${name}\``, 'list it only once');
     seen.add(`${path[0]} ${name}`);
   };

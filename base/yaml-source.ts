@@ -1,4 +1,4 @@
-/** The text of a plan with its positions: where in the file is the value at a path? */
+/** A YAML text with its positions: where in the file is the value at a path? */
 import {
   type Alias,
   type Document,
@@ -11,14 +11,32 @@ import {
   type Node,
   type Pair,
   parseDocument,
+  visit,
   YAMLParseError,
   type YAMLWarning,
 } from 'yaml';
-import type { Place } from '../../base/errors.ts';
-import { aliasTargets } from './aliases.ts';
-import type { PlanIssue, PlanPath } from './issue.ts';
-import { MAX_ALIASES } from './limits.ts';
-import { type Unseen, wrongCoding } from './saved.ts';
+import type { Place } from './errors.ts';
+import { type Unseen, wrongCoding } from './saved-text.ts';
+
+/** Such as `['machines', 0, 'mac']`. */
+export type YamlPath = (string | number)[];
+
+export interface YamlIssue {
+  path: YamlPath;
+  place: Place;
+  what: string;
+  next: string;
+}
+
+/** `machines[0].mac`, as people write it. */
+export const formatPath = (path: YamlPath): string =>
+  path.reduce<string>(
+    (text, step) => (typeof step === 'number' ? `${text}[${step}]` : text ? `${text}.${step}` : step),
+    '',
+  );
+
+/** Enough for a thousand machines to share their values, and too few for aliases that multiply each other. */
+export const MAX_ALIASES = 10_000;
 
 export interface Source {
   file: string;
@@ -27,7 +45,7 @@ export interface Source {
   aliases: Map<Alias, Node | undefined>;
   /** Plain data; undefined when the text is not YAML. */
   data: unknown;
-  issues: PlanIssue[];
+  issues: YamlIssue[];
 }
 
 export function readSource(text: string, file: string): Source {
@@ -56,7 +74,7 @@ export function readSource(text: string, file: string): Source {
   return source;
 }
 
-/** The library compares each key with all before it, which takes minutes for a large file that is no plan. */
+/** The library compares each key with all before it, which takes minutes for a large file. */
 function noteDuplicateKeys(document: Document.Parsed): void {
   const nodes: unknown[] = [document.contents];
   for (const node of nodes) {
@@ -83,7 +101,7 @@ function wordsFor(
   if (code === 'MULTIPLE_DOCS')
     return {
       what: 'these three dashes begin a second document',
-      next: 'keep only one plan in a file, and put each other plan into its own state directory',
+      next: 'keep only one document in the file',
     };
   const [, first] = NEEDS_QUOTES.exec(text.slice(text.lastIndexOf('\n', pos[0]) + 1)) ?? [];
   const next = first
@@ -93,7 +111,7 @@ function wordsFor(
 }
 
 /** An issue that belongs to a place of the text, and to no value. */
-export const issueAt = (source: Source, { offset, what, next }: Unseen): PlanIssue => ({
+export const issueAt = (source: Source, { offset, what, next }: Unseen): YamlIssue => ({
   path: [],
   place: placeAt(source, offset),
   what,
@@ -117,6 +135,19 @@ function readData(source: Source): void {
   }
 }
 
+/** Resolves all aliases in one pass. The library's `resolve` walks the whole document for each one. */
+export function aliasTargets(document: Document): Map<Alias, Node | undefined> {
+  const anchors = new Map<string, Node>();
+  const targets = new Map<Alias, Node | undefined>();
+  visit(document, {
+    Node(_key, node) {
+      if (isAlias(node)) targets.set(node, anchors.get(node.source));
+      else if (node.anchor) anchors.set(node.anchor, node);
+    },
+  });
+  return targets;
+}
+
 function placeAt(source: Source, offset: number): Place {
   const { line, col } = source.lines.linePos(offset);
   return { file: source.file, line: Math.max(1, line), column: Math.max(1, col) };
@@ -126,7 +157,7 @@ function placeAt(source: Source, offset: number): Place {
  * The place of the value at a path; of its key when `at` is `key`. A value that is not there has the place of
  * what it is missing from.
  */
-export function placeOf(source: Source, path: PlanPath, at: 'value' | 'key' = 'value'): Place {
+export function placeOf(source: Source, path: YamlPath, at: 'value' | 'key' = 'value'): Place {
   let node: Node | null = source.document.contents;
   let offset = startOf(node);
   for (const [index, step] of path.entries()) {

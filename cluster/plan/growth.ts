@@ -1,6 +1,7 @@
 /** What must be done again, on the machines that are there and on the workstation, when a machine is added. */
-import { CLUSTER_VARIABLES, followsMachines } from '../../cluster/plan/variables.ts';
-import type { Step } from './manifest.ts';
+
+import type { Step } from '../../runner/book/manifest.ts';
+import { CLUSTER_VARIABLES, followsMachines } from './variables.ts';
 
 /** A variable of one machine, such as its etcd member, usually stays the same. */
 const GROWING = CLUSTER_VARIABLES.map(({ name }) => name).filter(followsMachines);

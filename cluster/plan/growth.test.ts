@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Role } from '../../cluster/plan/plan.ts';
-import { CLUSTER_VARIABLES, followsMachines } from '../../cluster/plan/variables.ts';
-import { testPlan } from '../run/testing/book.ts';
+import { testPlan } from '../../runner/run/testing/book.ts';
+import type { Role } from './plan.ts';
+import { CLUSTER_VARIABLES, followsMachines } from './variables.ts';
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
 

@@ -85,6 +85,48 @@ test('a folder without an outline is read by name, be it content/docs or the cha
   assert.equal(whole.steps[0]?.place.file, 'content/docs/02-two/01-b.mdx');
 });
 
+const emptyPages = (...paths: string[]) =>
+  Object.fromEntries(paths.map(path => [`content/docs/${path}`, '---\ntitle: T\n---\n']));
+
+test('without an outline, numbers in names count as numbers, and a folder begins with its index', async context => {
+  const files = [
+    '1-a/index.md',
+    '1-a/2-b.mdx',
+    '1-a/10-c.mdx',
+    '2-d/step9.mdx',
+    '2-d/step10.mdx',
+    '10-e/f.mdx',
+  ];
+  const { chapters } = await compileBook(bookFolder(context, emptyPages(...files)));
+  assert.deepEqual(
+    chapters.map(({ file }) => file.replace('content/docs/', '')),
+    files,
+  );
+});
+
+test('two files with one address are refused, and so is a part that another one interrupts', async context => {
+  const said = async (files: Record<string, string>) =>
+    brief((await readBook(bookFolder(context, files))).findings).join('\n');
+  assert.match(
+    await said(emptyPages('02-a.mdx', '04-a.mdx')),
+    /04-a.mdx:1:1 .* same address as 02-a.mdx, \/a\/$/,
+  );
+  assert.match(await said(emptyPages('a.md', 'a/index.mdx')), /same address as a.md/);
+  assert.match(await said(emptyPages('index.md', 'index.mdx')), /same address as index.md, \/$/);
+  assert.match(
+    await said({
+      ...emptyPages('p/1-a.mdx', 'p/2-a.mdx'),
+      'content/book.yaml': 'parts: [{ slug: p, chapters: [{ slug: a }] }]',
+    }),
+    /^[^\n]*2-a.mdx:1:1 .* same address as p\/1-a.mdx[^\n]*$/,
+  );
+  assert.match(
+    await said(emptyPages('1-a.mdx', '2-p/b.mdx', '3-c.mdx')),
+    /3-c.mdx:1:1 .* same part as 1-a.mdx/,
+  );
+  assert.match(await said(emptyPages('1-p/a.mdx', '2-p/b.mdx')), /2-p\/b.mdx:1:1 .* same part as 1-p\/a.mdx/);
+});
+
 test('every problem of a book is in one error, in reading order', async context => {
   const dir = bookFolder(context, {
     'one/1.mdx': page('One', `${step('a', 'x')}\n${fence('step="b" on="first"', 'x')}`),

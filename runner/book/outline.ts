@@ -56,7 +56,12 @@ export function outlineFromYaml(yaml: string, file: string, files: readonly stri
     source,
     parts,
     pages: others.filter(path => !path.includes('/')),
-    findings: others.filter(path => path.includes('/')).map(path => unlisted(path, file)),
+    findings: [
+      ...sameAddresses(files),
+      ...others
+        .filter(path => path.includes('/') && bySlug.get(slugOfFile(path)) === path)
+        .map(path => unlisted(path, file)),
+    ],
   };
 }
 
@@ -83,17 +88,55 @@ export const titleOfBook = ({ title }: Outline): string => title || 'Kubernetes 
 export const pagesOf = ({ parts }: Pick<Outline, 'parts'>): OutlinePage[] =>
   parts.flatMap(part => part.chapters.flatMap(chapter => [chapter, ...chapter.pages]));
 
-const unlisted = (path: string, outline: string): Finding => ({
+const aboutFile = (path: string, problem: Pick<Finding, 'what' | 'why' | 'mend'>): Finding => ({
   place: { file: `content/docs/${path}`, line: 1, column: 1 },
   rule: 'outline',
-  what: "the page isn't in the outline",
-  why: "readers wouldn't find it",
-  mend: `add it to ${outline}`,
+  ...problem,
 });
+
+const unlisted = (path: string, outline: string): Finding =>
+  aboutFile(path, {
+    what: "the page isn't in the outline",
+    why: "readers wouldn't find it",
+    mend: `add it to ${outline}`,
+  });
+
+/** An address has neither a file's number nor its extension. */
+const sameAddresses = (files: readonly string[]): Finding[] =>
+  [...Map.groupBy(files, slugOfFile)].flatMap(([slug, [first, ...others]]) =>
+    others.map(path =>
+      aboutFile(path, {
+        what: `the page has the same address as ${first}, /${slug}${slug && '/'}`,
+        why: 'the site could show only one of them',
+        mend: 'rename one of the two',
+      }),
+    ),
+  );
+
+/** A part runs as a whole, so nothing can lie between its chapters. */
+const interrupted = (chapters: readonly string[]): Finding[] =>
+  chapters.flatMap((path, index) => {
+    const before = chapters.slice(0, index).findLastIndex(other => partOf(other) === partOf(path));
+    if (before < 0 || folderOf(chapters[index - 1]!) === folderOf(path)) return [];
+    return aboutFile(path, {
+      what: `the page is in the same part as ${chapters[before]}, but isn't next to it by its name`,
+      why: "the chapters wouldn't run in the order of their names",
+      mend: 'move it to a folder with another name',
+    });
+  });
+
+/** Folder by folder: `index` comes first, and 2 before 10. */
+const sortKey = (path: string): string =>
+  path
+    .replace(/(\/index)?\.mdx?$/, '')
+    .replaceAll('/', '\0')
+    .replace(/\d+/g, digits => digits.padStart(20, '0'));
 
 /** Folders are parts and files chapters, by name; files at the root are a part without a folder. */
 export function outlineFromFiles(files: readonly string[]): Outline {
-  const chapters = [...files].filter(path => !isPage(path)).sort();
+  const chapters = files
+    .filter(path => !isPage(path))
+    .sort((a, b) => Number(sortKey(a) > sortKey(b)) - Number(sortKey(a) < sortKey(b)));
   const folders = [...new Set(chapters.map(folderOf))];
   return {
     title: '',
@@ -106,9 +149,10 @@ export function outlineFromFiles(files: readonly string[]): Outline {
     })),
     pages: files.filter(isPage),
     settings: NO_SETTINGS,
-    findings: [],
+    findings: [...sameAddresses(files), ...interrupted(chapters)],
   };
 }
 
 const folderOf = (path: string): string => path.split('/').slice(0, -1).join('/');
+const partOf = (path: string): string => slugOfFile(folderOf(path));
 const isPage = (path: string): boolean => /^(index|404)\.mdx?$/.test(path);

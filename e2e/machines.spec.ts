@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { markServing } from '../cluster/install/serving.ts';
-import { button, expect, outputOf, prove, rowOf, runButton, test } from './support/test.ts';
+import { button, expect, outputOf, prove, rowOf, runButton, showOutput, test } from './support/test.ts';
 
 test.use({ machines: ['n1', 'n2', 'n3'] });
 
@@ -25,8 +25,12 @@ test('a role fans out: each machine has its own line, state and output', async (
   await expect(rowOf(page, 'note', 'n2')).toContainText('proven');
   await expect(rowOf(page, 'note', 'n3')).toContainText('proven');
   expect(readFileSync(runner.fileOn('n3', 'n3/note'), 'utf8')).toBe('I am n3 of small\n');
-  await button(page, 'note', 'Output', 'n2').click();
-  await expect(outputOf(page, 'note')).toContainText('I am n2 of small');
+  for (const machine of ['n2', 'n1']) {
+    await showOutput(page, 'note', machine);
+    await expect(outputOf(page, 'note')).toContainText(`I am ${machine} of small`);
+  }
+  await button(page, 'note', 'Hide output', 'n1').click();
+  await expect(outputOf(page, 'note')).toHaveCount(0);
   await button(page, 'note', 'Re-check', 'n1').click();
   await expect(rowOf(page, 'note', 'n1')).toContainText('proven');
 });
@@ -134,12 +138,23 @@ test('a transcript replays with its timing', async ({ page, runner }) => {
   const rows = page.locator('kfs-replay .xterm-rows');
   await expect(rows).toContainText(late);
   await page.getByLabel('Time').fill('0');
-  await expect(rows).not.toContainText('line 3');
+  await expect(rows).not.toContainText(/line [3-9]|line \d\d/);
+  // The early lines are there for only a second, so the page itself notes each screen.
+  const screens = await rows.evaluateHandle(element => {
+    const seen: string[] = [];
+    new MutationObserver(() => seen.push(element.textContent)).observe(element, {
+      childList: true,
+      subtree: true,
+    });
+    return seen;
+  });
   await page.getByRole('button', { name: 'Play' }).click();
-  await expect(rows).toContainText('line 3');
-  await expect(rows).not.toContainText(late);
+  await expect(rows).toContainText(/line [3-9]|line \d\d/);
   await page.getByLabel('Speed').selectOption('20');
   await expect(rows).toContainText(late);
+  expect((await screens.jsonValue()).filter(text => /line [2-9]/.test(text) && !late.test(text))).not.toEqual(
+    [],
+  );
 });
 
 test('the grid is one tab stop and moves by the arrow keys', async ({ page, runner }) => {

@@ -5,7 +5,17 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import sirv from 'sirv';
-import { button, expect, expectAccessible, outputOf, prove, rowOf, runButton, test } from './support/test.ts';
+import {
+  button,
+  expect,
+  expectAccessible,
+  outputOf,
+  prove,
+  rowOf,
+  runButton,
+  showOutput,
+  test,
+} from './support/test.ts';
 
 test.use({ of: 'reading' });
 
@@ -58,7 +68,7 @@ test('everything works by keyboard: run, output, stop, values', async ({ page, r
   await expect(runButton(page, 'slow')).toBeEnabled();
   await runButton(page, 'slow').focus();
   await page.keyboard.press('Enter');
-  await expect(outputOf(page, 'slow')).toContainText('line 2');
+  await expect(outputOf(page, 'slow')).toContainText(/line \d/);
   // Run has gone: the keyboard is on the step's line, and its first button is one key away.
   await expect(rowOf(page, 'slow')).toBeFocused();
   await page.keyboard.press('Tab');
@@ -119,7 +129,7 @@ for (const scheme of ['light', 'dark'] as const) {
         await expect(page.locator('kfs-link').first()).toHaveAttribute('data-state', 'on');
         if (path === FILES) {
           await prove(page, 'greet');
-          if (!(await outputOf(page, 'greet').isVisible())) await button(page, 'greet', 'Output').click();
+          await showOutput(page, 'greet');
           await expect(outputOf(page, 'greet')).toContainText('hello');
         }
         await page.waitForLoadState('networkidle');

@@ -108,6 +108,7 @@ test('the page shows the steps of a command live, and the command goes on after 
 test('check and accept work beside the page', async ({ page, runner }) => {
   await page.goto(runner.at('/cluster/disks/'));
   runner.editPlan('/dev/sdc', '/dev/sdd');
+  await expectStatus(page, 'label', 'n1', 'stale');
   expect(await runner.kfs('accept', 'format', 'label')).toMatchObject({
     exitCode: 0,
     stdout: expect.stringContaining('accepted label on n1'),

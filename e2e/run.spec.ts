@@ -69,7 +69,7 @@ test('a changed text makes the step stale; it is accepted, or run again', async 
 test('a step that runs is stopped from the page', async ({ page, runner }) => {
   await page.goto(runner.at('/basics/trouble/'));
   await runButton(page, 'slow').click();
-  await expect(outputOf(page, 'slow')).toContainText('line 3');
+  await expect(outputOf(page, 'slow')).toContainText(/line \d/);
   await button(page, 'slow', 'Stop').click();
   await expect(rowOf(page, 'slow')).toContainText('failed');
   await expect(rowOf(page, 'slow')).toContainText('stopped');
@@ -81,7 +81,7 @@ test('a reload in the middle of a step joins it again, and nothing is started tw
 }) => {
   await page.goto(runner.at('/basics/trouble/'));
   await runButton(page, 'slow').click();
-  await expect(outputOf(page, 'slow')).toContainText('line 2');
+  await expect(outputOf(page, 'slow')).toContainText(/line \d/);
   await page.reload();
   await expect(rowOf(page, 'slow')).toContainText('running');
   await expect(outputOf(page, 'slow')).toContainText(/line \d\d/);

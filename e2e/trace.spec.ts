@@ -23,7 +23,7 @@ test('without a runner, the keyboard steps through a recording', async ({ page, 
   const slider = apply.getByRole('slider', { name: 'Event' });
   const { events } = merge(RECORDINGS.apply);
   for (const [at, { title }] of events.entries()) {
-    expect(await slider.getAttribute('aria-valuetext')).toBe(`${at + 1} of ${events.length}: ${title}`);
+    await expect(slider).toHaveAttribute('aria-valuetext', `${at + 1} of ${events.length}: ${title}`);
     await slider.press('ArrowRight');
   }
   await expect(card(apply)).toContainText('HTTP/1.1 200 OK');

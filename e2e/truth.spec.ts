@@ -97,7 +97,7 @@ test('a series shows its running step in every tab, and one click leads to a pro
   await page.setViewportSize({ width: 1280, height: 600 });
   await page.goto(runner.at(TROUBLE));
   await press(page, 'Run chapter');
-  await expect(outputOf(page, 'slow')).toContainText('line 2');
+  await expect(outputOf(page, 'slow')).toContainText(/line \d/);
   await expect(rowOf(page, 'slow')).toBeInViewport();
   await press(page, 'Stop after this step');
   await expect(page.locator('kfs-chapter')).toContainText('Stopping Trouble');

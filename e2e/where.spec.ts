@@ -114,6 +114,8 @@ test('the search takes the keyboard at once, and the arrows and Enter choose a r
   await page.goto(runner.at(FILES));
   await page.keyboard.press('Control+k');
   await page.keyboard.type('what is a chapter?');
+  // On a busy host, the results for its first letters come first.
+  await expect(page.getByRole('dialog').getByRole('status')).toContainText('for what is a chapter?');
   const second = page.getByRole('listbox').getByRole('option').nth(1);
   const href = await second.getAttribute('href');
   await page.keyboard.press('ArrowDown');

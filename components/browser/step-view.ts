@@ -124,13 +124,25 @@ function verdictOf({ failure, status, subject, reason }: CellView, { kind }: Ste
 export interface Unfolded {
   subject?: string;
   news?: string;
+  /** The runs that were under way when the reader chose. That they go on is no reason to show them. */
+  passedOver?: (string | undefined)[];
 }
+
+/** The reader has asked for the output of `subject`, or for none. */
+export const chosen = ({ news }: Unfolded, cells: CellView[], subject?: string): Unfolded => ({
+  subject,
+  news,
+  passedOver: cells.filter(isGoing).map(({ run }) => run),
+});
 
 /** Output unfolds when its step asks, runs, or has failed, and stays when the step has passed. */
 export function unfolded(before: Unfolded, cells: CellView[]): Unfolded {
   const live = cells.filter(({ output, run }) => output !== undefined && output === run);
-  const lead =
-    live.find(({ waits }) => waits === 'input') ?? live.find(isGoing) ?? live.find(({ failure }) => failure);
+  const asking = live.find(({ waits }) => waits === 'input');
+  const going = live.find(isGoing);
+  const lead = asking ?? going ?? live.find(({ failure }) => failure);
   const news = lead && `${lead.output} ${lead.status} ${lead.waits}`;
-  return news === before.news ? before : { subject: lead?.subject ?? before.subject, news };
+  if (news === before.news) return before;
+  const stays = !lead || (!asking && going && before.passedOver?.includes(going.run));
+  return { ...before, subject: stays ? before.subject : lead.subject, news };
 }

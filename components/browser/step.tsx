@@ -8,7 +8,7 @@ import { likelySize, Output } from './output.tsx';
 import { ask, store, useAnswer } from './runner.ts';
 import { promptWanted, runSeries } from './series.tsx';
 import { canRunSeries, cellsOf } from './state.ts';
-import { isGoing, modeOf, type Row, stepView, type Unfolded, unfolded } from './step-view.ts';
+import { chosen, isGoing, modeOf, type Row, stepView, type Unfolded, unfolded } from './step-view.ts';
 import { Button, clock, Facts, mounted, Select, useAnnounced, withCode } from './ui.tsx';
 import { moment } from './words.ts';
 
@@ -53,7 +53,7 @@ function Step({ host }: { host: HTMLElement }) {
     return runSeries({ what, subjects: together.map(({ subject }) => subject) });
   }
   function toggle(cell: CellView) {
-    setUnfolded({ ...fold, subject: cell === open ? undefined : cell.subject });
+    setUnfolded(chosen(fold, cells, cell === open ? undefined : cell.subject));
     if (cell !== open) promptWanted.value = step;
   }
 
@@ -185,7 +185,7 @@ function StepRow({ row, canRun, isOpen, isFolded, digest, run, toggle }: RowProp
         {status === 'stale' &&
           button('Accept as it is', '', canRun, () => ask({ type: 'accept', step, subject, digest }))}
         {row.canCheck && button('Re-check', 'quiet', canRun, () => run(cell, 'check'))}
-        {output && button('Output', 'quiet', true, () => toggle(cell))}
+        {output && button('Output', 'quiet', true, () => toggle(cell), isOpen ? 'Hide output' : 'Output')}
         {cell.run && !isGoing(cell) && (
           <a class="kfs-link" href={`/progress/#run=${encodeURIComponent(output ?? cell.run)}`}>
             Transcript
@@ -235,9 +235,9 @@ function Verdict({ run, what, detail, next }: NonNullable<Row['verdict']>) {
 function Values({ step }: { step: string }) {
   const cells = cellsOf(store.value, step);
   const [isOpen, setOpen] = useState(false);
-  const [chosen, choose] = useState('');
+  const [picked, choose] = useState('');
   const subjects = cells.map(({ subject }) => subject);
-  const subject = subjects.includes(chosen) ? chosen : subjects[0];
+  const subject = subjects.includes(picked) ? picked : subjects[0];
   const { value } = useAnswer(isOpen && subject ? { type: 'values', step, subject } : undefined, cells);
   if (!subject || !store.value.steps.get(step)?.variables.length) return null;
   const values = Object.entries(value?.values ?? {}).map(([name, text]) => [

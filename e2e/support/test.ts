@@ -61,12 +61,19 @@ export async function prove(page: Page, step: string, subject = 'workstation'): 
   await expect(row.getByRole('button', { name: /^Run/ })).toBeEnabled();
   if ((await row.getAttribute('data-status')) !== 'done')
     await row.getByRole('button', { name: /^Run/ }).click();
-  await expect(row).toContainText('proven');
+  await expect(row).toHaveAttribute('data-status', 'done');
 }
 
 /** What a terminal shows, as text. */
 export const outputOf = (page: Page, step: string) =>
   page.locator(`kfs-step[data-step="${step}"] .xterm-rows`);
+
+/** A step unfolds the output of whichever machine ran last, so this one may be unfolded already. */
+export async function showOutput(page: Page, step: string, subject = 'workstation'): Promise<void> {
+  const toggle = rowOf(page, step, subject).locator('button[aria-expanded]');
+  if ((await toggle.getAttribute('aria-expanded')) === 'false') await toggle.click();
+  await expect(toggle).toHaveText(/^Hide output/);
+}
 
 export async function expectAccessible(page: Page): Promise<void> {
   // Text that fades has too little contrast for a moment.

@@ -18,7 +18,14 @@ interface Claim {
 }
 
 export interface Kubernetes {
-  nodes: { name: string; ready: boolean; status: string; versions: Record<string, string> }[];
+  /** `bootId` is that of the kubelet's last report. */
+  nodes: {
+    name: string;
+    ready: boolean;
+    status: string;
+    versions: Record<string, string>;
+    bootId?: string;
+  }[];
   /** Without those that have ended. `node` is absent while a pod waits for one. */
   pods: (Pod & { node?: string })[];
   /** The nodes whose pods wouldn't fit on the others. Undefined if the answer doesn't tell. */
@@ -45,6 +52,8 @@ const table = z.object({
     )
     .nullable(),
 });
+
+const nodeStatus = z.object({ nodeInfo: z.object({ bootID: z.string() }) });
 
 export async function askKubernetes(
   machine: Machine,
@@ -75,13 +84,15 @@ export function parseKubernetes(nodes: unknown, pods: unknown): Kubernetes {
       nodeRows.map(({ object }) => object),
       podRows.map(({ object }) => object),
     ),
-    nodes: nodeRows.map(({ name, cell }) => {
+    nodes: nodeRows.map(({ name, cell, object }) => {
+      const bootId = nodeStatus.safeParse(object.status).data?.nodeInfo.bootID;
       const [runtime, version] = cell('Container-Runtime').split('://');
       return {
         name,
         ready: cell('Status').split(',').includes('Ready'),
         status: cell('Status'),
         versions: { kubelet: cell('Version'), ...(runtime && version && { [runtime]: version }) },
+        ...(bootId && { bootId }),
       };
     }),
     pods: podRows.map(({ name, namespace, cell, object }) => ({

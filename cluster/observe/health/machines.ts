@@ -2,7 +2,7 @@
 import type { PlannedMachine } from '../../plan/plan.ts';
 import type { MachineHealth } from './model.ts';
 import { byUrgency } from './pods.ts';
-import { hasCurrentStatus, isUnplugged, reachOf, type Seen } from './seen.ts';
+import { hasCurrentStatus, isUnplugged, type MachineSeen, reachOf, type Seen } from './seen.ts';
 
 export function machineHealth(seen: Seen, planned: PlannedMachine): MachineHealth {
   const { name, address, roles } = planned;
@@ -13,6 +13,7 @@ export function machineHealth(seen: Seen, planned: PlannedMachine): MachineHealt
   const node = seen.kubernetes.value?.nodes.find(node => node.name === name);
   const hasAddress = state === 'answers' && pulse?.value?.addresses.includes(seen.plan.api.address);
   const isOld = status !== undefined && (state === 'silent' || !hasCurrentStatus(seen.machines.get(name)!));
+  const isNodeOld = state === 'answers' && node?.ready && isFromBefore(node.bootId, seen.machines.get(name)!);
   return {
     ...{ name, address, roles, state },
     ...(state === 'silent' && pulse?.at !== undefined && { heardAt: pulse.at }),
@@ -22,9 +23,26 @@ export function machineHealth(seen: Seen, planned: PlannedMachine): MachineHealt
     ...(hasAddress && { hasApiAddress: true }),
     ...(pulse?.value?.etcd && { etcd: pulse.value.etcd }),
     ...(ceph && { ceph }),
-    ...(node && { node: { ready: node.ready, status: node.status, pods: podsOn(seen, name) } }),
+    ...(node && {
+      node: {
+        ready: node.ready,
+        status: node.status,
+        pods: podsOn(seen, name),
+        ...(isNodeOld && { isOld: true }),
+      },
+    }),
     ...(status?.value && { status: { at: status.at!, rows: status.value, ...(isOld && { isOld }) } }),
   };
+}
+
+/**
+ * After a boot, the API repeats the kubelet's last report until a new one comes. The pods' reports follow the node's,
+ * so a machine that is just back must also have run its tests.
+ */
+function isFromBefore(reported: string | undefined, machine: MachineSeen): boolean {
+  const actual = machine.pulse.value?.bootId;
+  if (reported && actual && reported !== actual) return true;
+  return machine.backAt !== undefined && !hasCurrentStatus(machine);
 }
 
 export function stateOf(seen: Seen, name: string): MachineHealth['state'] {

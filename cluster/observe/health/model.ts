@@ -46,8 +46,8 @@ export interface MachineHealth {
   etcd?: 'leader' | 'follower' | 'learner' | 'no leader' | 'stopped';
   /** As Ceph's monitors see it, so also known while the machine is silent. */
   ceph?: { monitor?: 'in quorum' | 'out of quorum'; disks: Disk[] };
-  /** As the API sees it, so also known while the machine is silent. */
-  node?: { ready: boolean; status: string; pods: Pod[] };
+  /** As the API sees it, so also known while the machine is silent. `isOld`: the API repeats a report from before the machine was away. */
+  node?: { ready: boolean; status: string; pods: Pod[]; isOld?: true };
   /** The output of `kfs-status`. `isOld`: it's from before the machine was away. */
   status?: { at: number; rows: StatusRow[]; isOld?: true };
 }

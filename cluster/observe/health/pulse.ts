@@ -8,13 +8,17 @@ const PAUSE_MS = 1000;
 export interface Pulse {
   addresses: string[];
   versions: Record<string, string>;
+  /** New at each boot. */
+  bootId?: string;
   /** It can take the API's address. */
   keepalived?: true;
   etcd?: MachineHealth['etcd'];
 }
 
 const SCRIPT = `read -r kernel < /proc/sys/kernel/osrelease
+read -r boot < /proc/sys/kernel/random/boot_id
 echo "kernel $kernel"
+echo "boot $boot"
 ip -oneline -4 address show to "$KFS_API_ADDRESS/32"
 test ! -e /run/keepalived/vrrp.pid || echo keepalived
 if [[ " $KFS_ROLES " == *" etcd "* ]]; then
@@ -38,10 +42,12 @@ export function followPulse(
 export function parsePulse(output: string): Pulse {
   const kernel = /^kernel (.+)$/m.exec(output)?.[1];
   const version = /^etcd_server_version\{server_version="([^"]+)"/m.exec(output)?.[1];
+  const bootId = /^boot (\S+)$/m.exec(output)?.[1];
   const etcd = etcdOf(output);
   return {
     addresses: [...output.matchAll(/ inet ([\d.]+)/g)].map(match => match[1]!),
     versions: { ...(kernel && { Linux: plain(kernel) }), ...(version && { etcd: plain(version) }) },
+    ...(bootId && { bootId }),
     ...(/^keepalived$/m.test(output) && { keepalived: true }),
     ...(etcd && { etcd }),
   };

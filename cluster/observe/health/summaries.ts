@@ -106,6 +106,9 @@ export const ceph: Summarize = (seen, all) =>
 
 export const kubernetes: Summarize = (seen, all) =>
   ofReading(seen, seen.kubernetes, having(all, 'control'), 'No API server responds.', ({ nodes, pods }) => {
+    const unheard = all.filter(({ node }) => node?.isOld);
+    if (unheard.length > 0)
+      return { exists: true, state: 'asking', lines: [`Waiting for a new report from ${names(unheard)}.`] };
     const ready = nodes.filter(node => node.ready && !isSilent(all, node.name)).map(({ name }) => name);
     const working = pods.filter(pod => pod.ready && !pod.problem && ready.includes(pod.node ?? ''));
     const waiting = pods.filter(({ node }) => !node).length;

@@ -8,6 +8,7 @@ export function machineView(machine: MachineHealth, { parts, readAt }: Health) {
   const { state, etcd, ceph, node, status, heardAt } = machine;
   const isSilent = state === 'silent';
   const isOld = (id: PartId) => parts.some(part => part.id === id && part.asOf !== undefined);
+  const isUnheard = (id: PartId) => isSilent || (id === 'kubernetes' && node?.isOld === true);
   const layer = (
     name: string,
     value: string | undefined,
@@ -18,11 +19,11 @@ export function machineView(machine: MachineHealth, { parts, readAt }: Health) {
     value ? [{ name, at, value: old ? `was ${value}` : value, tone: old ? ('old' as const) : tone }] : [];
   // Ceph and Kubernetes take most of a minute to notice a dead machine, and until then their good word counts for nothing.
   const reported = (name: string, id: 'ceph' | 'kubernetes', value: string | undefined, isGood: boolean) =>
-    layer(name, value, readAt?.[id], isOld(id) || (isSilent && isGood), isGood ? 'plain' : 'bad');
+    layer(name, value, readAt?.[id], isOld(id) || (isUnheard(id) && isGood), isGood ? 'plain' : 'bad');
   const up = ceph?.disks.filter(disk => disk.up).length;
   const passed = status?.rows.filter(({ ok }) => ok).length;
   const areTestsOld = isSilent || status?.isOld === true;
-  const arePodsOld = isSilent || isOld('kubernetes') || node?.ready === false;
+  const arePodsOld = isUnheard('kubernetes') || isOld('kubernetes') || node?.ready === false;
   const pods = node?.pods ?? [];
   const etcdTone = etcd === 'leader' ? 'lead' : etcd === 'stopped' || etcd === 'no leader' ? 'bad' : 'plain';
   const podTone = pods.some(({ problem }) => problem) ? 'bad' : 'plain';

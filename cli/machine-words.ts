@@ -5,9 +5,9 @@
  */
 
 import { KfsError } from '../base/errors.ts';
-import type { Plan } from '../cluster/plan/plan.ts';
 import type { Manifest } from '../runner/book/manifest.ts';
 import { namesIn } from '../runner/book/named.ts';
+import type { Plan } from '../runner/plan.ts';
 
 interface Known {
   manifest: Manifest;

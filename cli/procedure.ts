@@ -8,6 +8,7 @@ import { startingOver } from '../cluster/operate/procedure/preconditions.ts';
 import { ProcedureProgress } from '../cluster/operate/procedure/progress.ts';
 import { needsUpgrade, type Operator, stepsOf } from '../cluster/operate/procedure/run.ts';
 import { cellStage, inOrder, type StagedCell } from '../cluster/operate/procedure/stages.ts';
+import { CLUSTER_RULES } from '../cluster/plan/for-runner.ts';
 import { loadPlan } from '../cluster/plan/load.ts';
 import { compileBook } from '../runner/book/compile.ts';
 import { findStep } from '../runner/book/order.ts';
@@ -79,7 +80,7 @@ export async function operate<T>(
 /** A runner would write the journal and the files that follow from the plan, and a dry run writes nothing. */
 async function readOnlyOperator({ book, paths }: Globals): Promise<Operator> {
   const manifest = await compileBook(book);
-  const cells = readCells({ manifest, plan: loadPlan(paths.plan), paths });
+  const cells = readCells({ rules: CLUSTER_RULES, manifest, plan: loadPlan(paths.plan), paths });
   return {
     runner: {
       manifest: () => manifest,

@@ -1,7 +1,9 @@
 /** `kfs exercise`: breaks the lab's cluster, and judges the reader's repair. */
+
 import { Argument, type Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
 import { openOrAttach } from '../../cluster/operate/open.ts';
+import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
 import { loadPlanIfAny } from '../../cluster/plan/load.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import type { Exercise } from '../../runner/book/manifest.ts';
@@ -67,7 +69,7 @@ async function named({ book }: Globals, name: string): Promise<Exercise> {
 async function list(context: Globals): Promise<void> {
   const { paths } = context;
   const manifest = await compileBook(context.book);
-  const cells = readCells({ manifest, plan: loadPlanIfAny(paths.plan), paths });
+  const cells = readCells({ rules: CLUSTER_RULES, manifest, plan: loadPlanIfAny(paths.plan), paths });
   const exercises = (manifest.exercises ?? []).map(({ name, title, fault }) => ({
     name,
     title,

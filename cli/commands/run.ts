@@ -5,10 +5,11 @@ import { ChapterCheckpoints } from '../../cluster/in-lab/checkpoints/chapters.ts
 import { forgetCaughtUp } from '../../cluster/operate/join/absent.ts';
 import { assertKnown, openOrAttach } from '../../cluster/operate/open.ts';
 import { impactText } from '../../cluster/operate/upgrade/impact.ts';
+import type { ClusterRunner } from '../../cluster/plan/for-runner.ts';
 import type { Route } from '../../runner/book/manifest.ts';
 import { routeNamed } from '../../runner/book/routes.ts';
 import { chooseRoute, chosenRoute } from '../../runner/run/chosen-route.ts';
-import type { Runner, Selection, SeriesOptions } from '../../runner/run/runner.ts';
+import type { Selection, SeriesOptions } from '../../runner/run/runner.ts';
 import { assertDecided } from '../../runner/run/series/unplanned.ts';
 import { type Globals, globals } from '../context.ts';
 import { EXIT } from '../exit.ts';
@@ -166,7 +167,12 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
 }
 
 /** The chosen route counts only if the command says nothing else about which steps it means. */
-function routeFor(runner: Runner, what: string[], flags: RunFlags, { paths }: Globals): Route | undefined {
+function routeFor(
+  runner: ClusterRunner,
+  what: string[],
+  flags: RunFlags,
+  { paths }: Globals,
+): Route | undefined {
   if (flags.route !== undefined) return routeNamed(runner.manifest(), flags.route);
   const isLimited = what.length > 0 || flags.from || flags.to || flags.stale || flags.drills;
   return isLimited ? undefined : chosenRoute(runner.manifest(), paths);
@@ -178,7 +184,7 @@ function tellLeftOut(text: string): void {
 
 /** True in the lab, whose disks may be erased: they are files of this state directory. */
 function chooseMachines(
-  runner: Runner,
+  runner: ClusterRunner,
   words: Words,
   limits: Pick<Selection, 'from' | 'to' | 'route'>,
   flags: Pick<RunFlags, 'lab'>,

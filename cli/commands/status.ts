@@ -2,6 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import { assertKnown, planOrNull } from '../../cluster/operate/open.ts';
+import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
 import { ofLab } from '../../cluster/plan/plan.ts';
 import { undecidedIn } from '../../cluster/plan/safeguards.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
@@ -56,7 +57,7 @@ export function register(cli: Command): void {
       const manifest = await compileBook(context.book);
       assertKnown(manifest, what);
       const plan = planOrNull(context);
-      const all = readCells({ manifest, plan, paths: context.paths }).map(cell =>
+      const all = readCells({ rules: CLUSTER_RULES, manifest, plan, paths: context.paths }).map(cell =>
         withLink(context.paths, cell),
       );
       const route = what.length === 0 ? chosenRoute(manifest, context.paths) : undefined;

@@ -1,8 +1,10 @@
 /** `kfs stop`: ends steps that go on, whoever began them: a `kfs run` that was left, the page, another terminal. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
 import { assertKnown, planOnDisk, planOrNull } from '../../cluster/operate/open.ts';
+import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
 import type { Outcome } from '../../runner/events.ts';
 import { machineNamed } from '../../runner/machine/named.ts';
@@ -110,11 +112,16 @@ async function refuseUnknown(what: string[], on: string[], all: LeftRun[], conte
 async function ownRunner(context: Globals): Promise<Runner | undefined> {
   const { createRunner } = await import('../../runner/run/engine.ts');
   try {
-    return await createRunner({ manifest: NO_BOOK, plan: planOrNull(context), paths: context.paths });
+    return await createRunner({
+      rules: CLUSTER_RULES,
+      manifest: NO_BOOK,
+      plan: planOrNull(context),
+      paths: context.paths,
+    });
   } catch (error) {
     if (!(error instanceof KfsError) || error.code !== 'state-busy') throw error;
     const { attach } = await import('../../runner/control/attached.ts');
-    return attach(NO_BOOK, context.paths, () => planOnDisk(context));
+    return attach(NO_BOOK, context.paths, CLUSTER_RULES, () => planOnDisk(context));
   }
 }
 

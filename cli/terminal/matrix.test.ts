@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { stripVTControlCharacters } from 'node:util';
 import { editPlan } from '../../cluster/plan/edit.ts';
+import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
 import { nextMachines } from '../../cluster/plan/next-machines.ts';
 import { THREE } from '../../cluster/plan/testing/plans.ts';
 import { compileBook } from '../../runner/book/compile.ts';
@@ -29,7 +30,7 @@ async function fleet(machines: number, stateOf: (step: string, subject: string) 
   writeFileSync(paths.plan, text);
   const manifest = await compileBook(CHECKOUT);
   writeFleet({ manifest, plan: plan!, paths }, stateOf);
-  return { manifest, cells: readCells({ manifest, plan: plan!, paths }) };
+  return { manifest, cells: readCells({ rules: CLUSTER_RULES, manifest, plan: plan!, paths }) };
 }
 
 const lines = (text: string) => stripVTControlCharacters(text).split('\n');

@@ -12,7 +12,7 @@ export function printPreview(runner: Runner, selection: Selection, context: Glob
   for (const row of rows) {
     const where = row.host === row.subject ? row.host : `${row.host} (for ${row.subject})`;
     process.stdout.write(
-      `${paint('bold', row.step)}  ${paint('cyan', `${row.user}@${where}`)}  ${row.kind}\n`,
+      `${paint('bold', row.step)}  ${paint('cyan', row.user ? `${row.user}@${where}` : where)}  ${row.kind}\n`,
     );
     if (row.destroys) process.stdout.write(`${paint('red', `destroys ${row.destroys}`)}\n`);
     for (const [name, value] of Object.entries(row.values))
@@ -26,14 +26,13 @@ export function printPreview(runner: Runner, selection: Selection, context: Glob
 
 function describe(runner: Runner, row: { step: string; subject: string; destroys?: string }) {
   const step = stepById(runner.manifest(), row.step);
-  const plan = runner.plan();
   const host = step.on === 'workstation' ? 'workstation' : row.subject;
   const environment = runner.environment(row.step, row.subject);
   return {
     ...row,
     kind: step.kind,
     host,
-    user: host === 'workstation' ? (process.env.USER ?? 'you') : (plan?.ssh.user ?? ''),
+    user: host === 'workstation' ? (process.env.USER ?? 'you') : (environment.KFS_SSH_USER ?? ''),
     values: Object.fromEntries(step.variables.map(name => [name, environment[name] ?? ''])),
     text: step.text,
   };

@@ -1,4 +1,5 @@
 /** Today's program opens what each release has stored. */
+
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -13,6 +14,7 @@ import { stateWithDisks } from '../in-lab/state.ts';
 import { filesBelow } from '../pki/files.ts';
 import { inventory } from '../pki/inventory.ts';
 import { restore } from '../pki/restore.ts';
+import { CLUSTER_RULES } from '../plan/for-runner.ts';
 import { loadPlan } from '../plan/load.ts';
 import { VERSIONS } from '../plan/versions.ts';
 import { readAbout } from '../state/about.ts';
@@ -22,7 +24,8 @@ import { frozen, RELEASES, setPower, thaw } from './testing/releases.ts';
 
 const manifest = await compileBook(CHECKOUT);
 
-const cellsOf = (paths: StatePaths) => readCells({ manifest, plan: loadPlan(paths.plan), paths });
+const cellsOf = (paths: StatePaths) =>
+  readCells({ rules: CLUSTER_RULES, manifest, plan: loadPlan(paths.plan), paths });
 const keysOf = ({ pki, sshKey }: StatePaths) => [
   readFileSync(sshKey, 'utf8'),
   ...filesBelow(pki).flatMap(name =>

@@ -8,6 +8,7 @@ import { refuseRetired } from '../../runner/book/retired.ts';
 import { isServed } from '../../runner/control/socket.ts';
 import type { Runner } from '../../runner/run/runner.ts';
 import type { Workspace } from '../../runner/state.ts';
+import { CLUSTER_RULES } from '../plan/for-runner.ts';
 import { loadPlanIfAny } from '../plan/load.ts';
 import type { Plan } from '../plan/plan.ts';
 
@@ -24,7 +25,7 @@ export function planOnDisk(workspace: Workspace): Plan | null | undefined {
 }
 
 /** `plan` is read from the state directory unless it is given. */
-export async function openRunner(workspace: Workspace, plan?: Plan | null): Promise<Runner> {
+export async function openRunner(workspace: Workspace, plan?: Plan | null): Promise<Runner<Plan>> {
   const [{ compileBook }, { createRunner }, { labPower }, { MirroredMachine }, { buildAhead }] =
     await Promise.all([
       import('../../runner/book/compile.ts'),
@@ -36,6 +37,7 @@ export async function openRunner(workspace: Workspace, plan?: Plan | null): Prom
   const manifest = await compileBook(workspace.book);
   const { paths } = workspace;
   const runner = await createRunner({
+    rules: CLUSTER_RULES,
     manifest,
     plan: plan === undefined ? planOrNull(workspace) : plan,
     planOnDisk: () => planOnDisk(workspace),
@@ -51,7 +53,7 @@ export async function openRunner(workspace: Workspace, plan?: Plan | null): Prom
 }
 
 /** For a command that also works while `kfs start` runs, by handing its work to that runner. */
-export async function openOrAttach(workspace: Workspace): Promise<Runner> {
+export async function openOrAttach(workspace: Workspace): Promise<Runner<Plan>> {
   if (!(await isServed(workspace.paths))) return openRunner(workspace);
   const [{ compileBook }, { attach }] = await Promise.all([
     import('../../runner/book/compile.ts'),
@@ -60,7 +62,8 @@ export async function openOrAttach(workspace: Workspace): Promise<Runner> {
   const manifest = await compileBook(workspace.book);
   const plan = planOrNull(workspace);
   return (
-    (await attach(manifest, workspace.paths, () => planOnDisk(workspace) ?? plan)) ?? openRunner(workspace)
+    (await attach(manifest, workspace.paths, CLUSTER_RULES, () => planOnDisk(workspace) ?? plan)) ??
+    openRunner(workspace)
   );
 }
 

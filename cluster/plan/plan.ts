@@ -4,6 +4,8 @@
  */
 import type { Safeguard } from './safeguards.ts';
 
+export { ofLab, subjectsOf } from '../../runner/plan.ts';
+
 /** Roles that a machine of the plan can hold. */
 export const ROLES = ['etcd', 'control', 'storage', 'node'] as const;
 export type Role = (typeof ROLES)[number];
@@ -89,22 +91,4 @@ export interface Plan {
 export function serialPortOf(machine: PlannedMachine): string | undefined {
   const chosen = machine.console ?? (machine.power === 'lab' ? 'ttyS0' : 'screen');
   return chosen === 'screen' ? undefined : chosen;
-}
-
-/** Whether every machine is the lab's, so that nothing on them is worth keeping. */
-export const ofLab = (plan: Plan | null): boolean =>
-  plan?.machines.every(({ power }) => power === 'lab') ?? false;
-
-/**
- * Names of the machines that a place stands for. `workstation` is `['workstation']`; `first` the first
- * machine; `new` all but the first; `all` all; a role, those that hold it; `new etcd` those of the new ones.
- */
-export function subjectsOf(plan: Plan, place: string): string[] {
-  if (place.startsWith('new '))
-    return subjectsOf({ ...plan, machines: plan.machines.slice(1) }, place.slice(4));
-  if (place === 'workstation') return ['workstation'];
-  if (place === 'first') return plan.machines.slice(0, 1).map(machine => machine.name);
-  if (place === 'new') return plan.machines.slice(1).map(machine => machine.name);
-  if (place === 'all') return plan.machines.map(machine => machine.name);
-  return plan.machines.filter(machine => machine.roles.includes(place as Role)).map(machine => machine.name);
 }

@@ -3,6 +3,7 @@
  * comes from the plan. `kfs plan variables`, the book's table, lint and the environment all read this.
  */
 
+import type { Contents } from '../../runner/plan.ts';
 import { CHECKOUT, type StatePaths } from '../../runner/state.ts';
 import { netmaskOf, nthAddress } from './addresses.ts';
 import { ALERTS_HOUR } from './alerts.ts';
@@ -17,17 +18,6 @@ import { COMPONENTS } from './versions.ts';
 
 /** `cluster`: everywhere. `machine`: for a step on, or for, one machine. `workstation`: only there. */
 export type VariableScope = 'cluster' | 'machine' | 'workstation';
-
-/**
- * Contents whose change makes fewer steps stale than any other change.
- *
- * - `location`: where the runner has its files, or who serves the mirror. No step becomes stale.
- * - `build`: the version or build of a program. Only the steps that use the variable do, not those that build on them.
- * - `count`: a number that follows from how many machines there are. As for `build`.
- * - `sites`: the web sites, or their namespaces. As for `build`.
- * - `machines`: a list of machines. As for `build`, if machines were only added or only removed.
- */
-export type Contents = 'location' | 'build' | 'count' | 'sites' | 'machines';
 
 export interface Variable {
   name: string;

@@ -9,6 +9,7 @@ import { createRunner } from '../../runner/run/engine.ts';
 import { CHECKOUT, type StatePaths, statePaths } from '../../runner/state.ts';
 import { STATE_FORMAT } from '../migrations/state.ts';
 import { setPower, thaw } from '../migrations/testing/releases.ts';
+import { CLUSTER_RULES } from '../plan/for-runner.ts';
 import { loadPlan } from '../plan/load.ts';
 import { readAbout } from './about.ts';
 import { machinesOf } from './machines.ts';
@@ -78,7 +79,10 @@ test('a directory of a newer version is refused by command and engine, and stays
   assert.equal(exitCode, 3);
   assert.match(stderr, /a newer version of kfs has written .*git pull/s);
   const manifest = await compileBook(CHECKOUT);
-  await assert.rejects(createRunner({ manifest, plan: null, paths }), /a newer version/);
+  await assert.rejects(
+    createRunner({ rules: CLUSTER_RULES, manifest, plan: null, paths }),
+    /a newer version/,
+  );
   assert.equal(readFileSync(paths.about, 'utf8'), newer);
 });
 
@@ -101,12 +105,12 @@ test('the engine takes no plan for the other kind of machines, at its start or l
     const paths = thaw(t);
     setPower(paths, own);
     openState(paths);
-    const runner = await createRunner({ manifest, plan: loadPlan(paths.plan), paths });
+    const runner = await createRunner({ rules: CLUSTER_RULES, manifest, plan: loadPlan(paths.plan), paths });
     setPower(paths, other);
     const plan = loadPlan(paths.plan);
     assert.throws(() => runner.setPlan(plan), refusal);
     await runner.close();
-    await assert.rejects(createRunner({ manifest, plan, paths }), refusal);
+    await assert.rejects(createRunner({ rules: CLUSTER_RULES, manifest, plan, paths }), refusal);
   }
 });
 

@@ -2,10 +2,12 @@
  * What the whole engine adds to a step `true` on a machine: asked for until recorded, and from a click in Chromium
  * to the first output on the page's WebSocket. Beside plain ssh over a shared connection.
  */
+
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
 import { ptyShell } from '../../runner/machine/shell.ts';
 import { sshMachine } from '../../runner/machine/ssh.ts';
 import { cannotRunSshd } from '../../runner/machine/testing/sshd.ts';
@@ -38,6 +40,7 @@ async function trueStep(runner: Runner): Promise<void> {
 async function overhead(testbed: Testbed): Promise<void> {
   const { configFile, name } = testbed.sshd;
   const runner = await createRunner({
+    rules: CLUSTER_RULES,
     ...{ manifest: RIG_BOOK, plan: RIG_PLAN, paths: statePaths(join(testbed.dir, 'state')) },
     machines: machine => (machine === 'n1' ? sshMachine({ name, configFile }) : null),
   });

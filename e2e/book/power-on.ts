@@ -1,8 +1,10 @@
 /** Blank machines whose power buttons are pressed, and how long they take to join. */
+
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
+import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { processorsIn } from '../../lab/machine/balance.ts';
 import { end } from '../../lab/testing/installation.ts';
@@ -93,7 +95,12 @@ const seconds = (ms: number): string => `${Math.round(ms / 1000)} s`;
 
 async function reachedSince(begun: number, state: string, names: string[]) {
   const paths = statePaths(state);
-  const cells = readCells({ manifest: await compileBook(CHECKOUT), plan: loadPlan(paths.plan), paths });
+  const cells = readCells({
+    rules: CLUSTER_RULES,
+    manifest: await compileBook(CHECKOUT),
+    plan: loadPlan(paths.plan),
+    paths,
+  });
   return names.map(name => {
     const times = Object.entries(REACHED).map(([id, what]) => {
       const at = cells.find(({ step, subject }) => step === id && subject === name)?.provenAt ?? 0;

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
 import type { Plan, Role } from '../../cluster/plan/plan.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { Cells } from '../../runner/run/cells/derive.ts';
@@ -18,9 +19,13 @@ const manifest = await compileBook(CHECKOUT);
 
 /** The steps that change something, and that the runner would run after the plan has grown. */
 function leftForRunner(before: Plan, now: Plan): string[] {
-  const history = new History(everythingDone(new Book(manifest, before), before));
-  const book = new Book(manifest, now);
-  return new Cells({ book, history, inputs: inputsOf(now, statePaths('/nowhere')) })
+  const history = new History(everythingDone(new Book(manifest, before, CLUSTER_RULES), before));
+  const book = new Book(manifest, now, CLUSTER_RULES);
+  return new Cells({
+    book,
+    history,
+    inputs: inputsOf({ plan: now, rules: CLUSTER_RULES }, statePaths('/nowhere')),
+  })
     .all()
     .filter(({ step, status }) => !['done', 'skipped'].includes(status) && book.step(step)!.kind === 'step')
     .map(keyOf);

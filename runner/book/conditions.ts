@@ -1,6 +1,7 @@
 /** What each word of a step's attribute `when` asks of the plan, and how to say that. Pure. */
-import type { Plan } from '../../cluster/plan/plan.ts';
+
 import { EXAMPLES } from '../../cluster/plan/safeguards.ts';
+import type { Plan } from '../plan.ts';
 import type { Condition } from './manifest.ts';
 
 interface Meaning {
@@ -14,17 +15,25 @@ interface Meaning {
   lines?: string;
 }
 
+/** An empty list is as good as none. */
+const has =
+  (path: string) =>
+  (plan: Plan): boolean => {
+    const value = path.split('.').reduce<unknown>((outer, key) => Object(outer)[key], plan);
+    return Array.isArray(value) ? value.length > 0 : Boolean(value);
+  };
+
 /** Of several unmet conditions, a page's progress names the first one in this order. */
 export const MEANINGS: Record<Condition, Meaning> = {
   dhcp: {
-    isMet: plan => Boolean(plan.network.devices),
+    isMet: has('network.devices'),
     needs: 'network.devices in the plan',
     cluster: "a cluster that assigns the network's addresses",
     next: 'add `network.devices` to the plan',
     lines: 'network:\n  devices: 192.168.1.100-192.168.1.199\n',
   },
   gitops: {
-    isMet: plan => plan.gitops !== undefined,
+    isMet: has('gitops'),
     needs: 'gitops in the plan',
     cluster: 'a cluster that deploys from Git',
     next: 'add `gitops` to the plan, or run `kfs lab gitops`',
@@ -32,21 +41,21 @@ export const MEANINGS: Record<Condition, Meaning> = {
       'gitops:\n  repository: ssh://git@nas.example.org/srv/apps.git\n  hostKey: ssh-ed25519 AAAA…\n  namespaces: [feeds]\n',
   },
   metrics: {
-    isMet: plan => plan.metrics !== undefined,
+    isMet: has('metrics'),
     needs: 'metrics in the plan',
     cluster: 'a cluster that keeps metrics and logs',
     next: 'add `metrics` to the plan',
     lines: 'metrics:\n  days: 30\n',
   },
   operators: {
-    isMet: plan => Boolean(plan.operators?.length),
+    isMet: has('operators'),
     needs: 'operators in the plan',
     cluster: 'a cluster with CloudNativePG',
     next: 'add `operators: [cloudnative-pg]` to the plan',
     lines: 'operators: [cloudnative-pg]\n',
   },
   applications: {
-    isMet: plan => plan.applications !== undefined,
+    isMet: has('applications'),
     needs: 'applications in the plan',
     cluster: 'a cluster with addresses for applications',
     next: 'add `applications` to the plan, or run `kfs lab applications`',
@@ -54,21 +63,21 @@ export const MEANINGS: Record<Condition, Meaning> = {
       'applications:\n  door: 192.168.1.200\n  addresses: 192.168.1.201-192.168.1.219\n  sites: [{ name: hello, namespace: hello }, { name: news, namespace: news }]\n',
   },
   public: {
-    isMet: plan => plan.applications?.public !== undefined,
+    isMet: has('applications.public'),
     needs: 'applications.public in the plan',
     cluster: 'a cluster with a public domain',
     next: 'add `applications.public` to the plan, or run `kfs lab acme`',
     lines: 'applications:\n  public: { domain: home.example.org, provider: cloudflare }\n',
   },
   alerts: {
-    isMet: plan => plan.alerts !== undefined,
+    isMet: has('alerts'),
     needs: 'alerts.server in the plan',
     cluster: 'a cluster that sends alerts',
     next: 'add `alerts.server` to the plan, or run `kfs lab alerts`',
     lines: EXAMPLES.alerts,
   },
   backup: {
-    isMet: plan => plan.backup !== undefined,
+    isMet: has('backup'),
     needs: 'backup.target in the plan',
     cluster: 'a cluster with backups',
     next: 'add `backup.target` to the plan, or run `kfs lab backups`',

@@ -1,11 +1,13 @@
 /** The runner of a command while `kfs start` owns the journal: it reads the journal itself, and has the server do the work. */
+
 import type { Socket } from 'node:net';
 import { KfsError } from '../../base/errors.ts';
-import type { Plan } from '../../cluster/plan/plan.ts';
 import type { Manifest } from '../book/manifest.ts';
 import { readJournal } from '../journal/read-journal.ts';
 import type { Size } from '../machine/machine.ts';
 import { machineNamed } from '../machine/named.ts';
+import type { Plan } from '../plan.ts';
+import type { PlanRules } from '../plan-rules.ts';
 import { Core } from '../run/core.ts';
 import { Engine } from '../run/engine.ts';
 import { Hosts } from '../run/hosts.ts';
@@ -15,14 +17,15 @@ import type { StatePaths } from '../state.ts';
 import { type Answer, type Request, receive, send } from './messages.ts';
 import { dial } from './socket.ts';
 
-type PlanOnDisk = () => Plan | null | undefined;
+type PlanOnDisk<P> = () => P | null | undefined;
 
 /** Undefined if `kfs start` doesn't run in this state directory. */
-export async function attach(
+export async function attach<P extends Plan>(
   manifest: Manifest,
   paths: StatePaths,
-  planOnDisk: PlanOnDisk,
-): Promise<Runner | undefined> {
+  rules: PlanRules<P>,
+  planOnDisk: PlanOnDisk<P>,
+): Promise<Runner<P> | undefined> {
   const socket = await dial(paths);
   if (!socket) return undefined;
   const readOnly = (): never => {
@@ -31,6 +34,7 @@ export async function attach(
   const core = new Core({
     manifest,
     paths,
+    rules,
     plan: planOnDisk() ?? null,
     journal: { ...readJournal(paths), append: readOnly, keepText: readOnly },
     hosts: new Hosts(name => machineNamed(name, paths)),
@@ -40,15 +44,15 @@ export async function attach(
   return new AttachedRunner(core, socket, planOnDisk);
 }
 
-class AttachedRunner extends Engine {
+class AttachedRunner<P extends Plan> extends Engine<P> {
   readonly attached = true;
   readonly #core: Core;
   readonly #socket: Socket;
-  readonly #planOnDisk: PlanOnDisk;
+  readonly #planOnDisk: PlanOnDisk<P>;
   readonly #pending = new Map<number, PromiseWithResolvers<unknown>>();
   #lastId = 0;
 
-  constructor(core: Core, socket: Socket, planOnDisk: PlanOnDisk) {
+  constructor(core: Core, socket: Socket, planOnDisk: PlanOnDisk<P>) {
     super(core, 1, planOnDisk);
     this.#core = core;
     this.#socket = socket;

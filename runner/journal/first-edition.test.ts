@@ -1,9 +1,11 @@
 /** A journal that the first edition wrote, before its chapters became several pages: whoever pulls this one continues from there. */
+
 import assert from 'node:assert/strict';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { compileBook } from '../book/compile.ts';
 import { readCells } from '../run/cells/read-cells.ts';
@@ -20,7 +22,7 @@ test('a reader in the middle of the first edition sees the same progress in this
   cpSync(join(LEFT, 'cluster.yaml'), paths.plan);
 
   const manifest = await compileBook(CHECKOUT);
-  const cells = readCells({ manifest, plan: loadPlan(paths.plan), paths });
+  const cells = readCells({ rules: CLUSTER_RULES, manifest, plan: loadPlan(paths.plan), paths });
   const done = cells.filter(({ status }) => status === 'done');
   const last = manifest.steps.findIndex(({ id }) => id === 'plan-env');
   const addedSince = ['first-hello'];

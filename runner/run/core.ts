@@ -1,10 +1,11 @@
 /** What every part of the engine works with: book and plan, history and journal, hosts, and the one way to record. */
 
 import { KfsError } from '../../base/errors.ts';
-import type { Plan, PlannedMachine } from '../../cluster/plan/plan.ts';
 import type { Manifest, Step } from '../book/manifest.ts';
 import type { RunEvent } from '../events.ts';
 import type { Journal, Recorded } from '../journal/journal.ts';
+import type { Host, Plan } from '../plan.ts';
+import type { PlanRules } from '../plan-rules.ts';
 import type { StatePaths } from '../state.ts';
 import type { ActiveRun } from './active-run.ts';
 import { Announcer } from './announcer.ts';
@@ -19,10 +20,11 @@ import type { RunResult } from './runner.ts';
 export interface CoreOptions {
   manifest: Manifest;
   plan: Plan | null;
+  rules: PlanRules;
   paths: StatePaths;
   journal: Journal;
   hosts: Hosts;
-  power: (machine: PlannedMachine) => PowerDriver | null;
+  power: (machine: Host) => PowerDriver | null;
   /** How long a lost link is tried anew before the run counts as lost, milliseconds. */
   patienceMs: number;
 }
@@ -57,7 +59,7 @@ export class Core {
     this.hosts = options.hosts;
     this.patienceMs = options.patienceMs;
     this.#power = options.power;
-    this.#book = new Book(options.manifest, options.plan);
+    this.#book = new Book(options.manifest, options.plan, options.rules);
     this.catchUp();
   }
 
@@ -71,7 +73,7 @@ export class Core {
   }
 
   setBook(manifest: Manifest, plan: Plan | null): void {
-    this.#book = new Book(manifest, plan);
+    this.#book = new Book(manifest, plan, this.#book.rules);
     this.#cells = undefined;
   }
 
@@ -86,13 +88,13 @@ export class Core {
     return new Cells({
       book,
       history,
-      inputs: inputsOf(book.plan, paths),
+      inputs: inputsOf(book, paths),
       text: digest => journal.text(digest) as Step | undefined,
     });
   }
 
   environment(step: Step, subject: string): Record<string, string> {
-    return environmentOf(this.#book.plan, this.paths, step, subject);
+    return environmentOf(this.#book, this.paths, step, subject);
   }
 
   /** The driver that does a person's work on a machine; null where a person does it. */

@@ -2,16 +2,15 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { KfsError } from '../../base/errors.ts';
-import type { Plan, PlannedMachine } from '../../cluster/plan/plan.ts';
-import { renderState } from '../../cluster/plan/render.ts';
-import { assertOwnPlan } from '../../cluster/state/machines.ts';
 import type { Manifest } from '../book/manifest.ts';
 import type { Cell } from '../events.ts';
 import { openJournal } from '../journal/journal.ts';
 import { readTranscript } from '../journal/transcript.ts';
 import type { Machine, Size } from '../machine/machine.ts';
 import { machineNamed } from '../machine/named.ts';
-import { BOOK_FOLDER, type StatePaths } from '../state.ts';
+import type { Plan } from '../plan.ts';
+import type { PlanRules } from '../plan-rules.ts';
+import type { StatePaths } from '../state.ts';
 import type { ActiveRun } from './active-run.ts';
 import { newVersionRefusal } from './attempt/new-version.ts';
 import { rejoinLater, resume } from './attempt/resume.ts';
@@ -35,19 +34,20 @@ const MINUTE = 60_000;
 /** The most bytes of a transcript in one answer. */
 const MOST_BYTES = 64 * 1024 * 1024;
 
-export interface RunnerOptions {
+export interface RunnerOptions<P extends Plan = Plan> {
   manifest: Manifest;
-  plan: Plan | null;
+  plan: P | null;
+  rules: PlanRules<P>;
   paths: StatePaths;
   /**
    * The plan as it is on disk now, asked for between the steps of a series: a step of the book may write it.
    * Undefined when it cannot be read; then the one that is known stays.
    */
-  planOnDisk?: () => Plan | null | undefined;
+  planOnDisk?: () => P | null | undefined;
   /** Another way to reach a machine, or the workstation; null for the usual one. */
   machines?: (name: string) => Machine | null;
   /** Who does a person's work on a machine; null where a person does it. */
-  power?: (machine: PlannedMachine) => PowerDriver | null;
+  power?: (machine: P['machines'][number]) => PowerDriver | null;
   /** How many subjects of a step run at once; default 4. */
   parallel?: number;
   /** How long a lost link is tried anew before the run counts as lost; default 5 minutes, in milliseconds. */
@@ -55,8 +55,8 @@ export interface RunnerOptions {
 }
 
 /** Opens the journal, as its only writer: throws state-busy, state-broken, disk-full, or plan-invalid. */
-export async function createRunner(options: RunnerOptions): Promise<Runner> {
-  assertOwnPlan(options.paths, options.plan);
+export async function createRunner<P extends Plan>(options: RunnerOptions<P>): Promise<Runner<P>> {
+  options.rules.assertUsable(options.plan, options.paths);
   const journal = openJournal(options.paths);
   try {
     const hosts = new Hosts(name => options.machines?.(name) ?? machineNamed(name, options.paths));
@@ -68,7 +68,7 @@ export async function createRunner(options: RunnerOptions): Promise<Runner> {
       patienceMs: options.patienceMs ?? 5 * MINUTE,
     });
     core.retryLater = run => rejoinLater(core, run);
-    renderState(options.plan, options.paths, { checkout: BOOK_FOLDER });
+    options.rules.render(options.plan, options.paths);
     return new Engine(core, options.parallel ?? 4, options.planOnDisk ?? (() => undefined));
   } catch (error) {
     journal.close();
@@ -76,15 +76,17 @@ export async function createRunner(options: RunnerOptions): Promise<Runner> {
   }
 }
 
-export class Engine implements Runner {
+export class Engine<P extends Plan> implements Runner<P> {
+  readonly rules: PlanRules<P>;
   readonly #core: Core;
   readonly #parallel: number;
-  readonly #planOnDisk: () => Plan | null | undefined;
+  readonly #planOnDisk: () => P | null | undefined;
   readonly #running = new Set<Promise<unknown>>();
   #closed: Promise<void> | undefined;
 
-  constructor(core: Core, parallel: number, planOnDisk: () => Plan | null | undefined) {
+  constructor(core: Core, parallel: number, planOnDisk: () => P | null | undefined) {
     this.#core = core;
+    this.rules = core.book.rules;
     this.#parallel = parallel;
     this.#planOnDisk = planOnDisk;
   }
@@ -97,14 +99,14 @@ export class Engine implements Runner {
     this.#core.setBook(manifest, this.#core.book.plan);
   }
 
-  plan(): Plan | null {
-    return this.#core.book.plan;
+  plan(): P | null {
+    return this.#core.book.plan as P | null;
   }
 
-  setPlan(plan: Plan | null): void {
+  setPlan(plan: P | null): void {
     const { paths, hosts } = this.#core;
-    assertOwnPlan(paths, plan);
-    const changed = renderState(plan, paths, { checkout: BOOK_FOLDER });
+    this.rules.assertUsable(plan, paths);
+    const changed = this.rules.render(plan, paths);
     this.#core.setBook(this.#core.book.manifest, plan);
     if (changed.includes(paths.sshConfig)) hosts.closeIdle();
   }
@@ -121,9 +123,9 @@ export class Engine implements Runner {
     return this.#core.environment(this.#core.step(step), subject);
   }
 
-  staleUnder(plan: Plan): Cell[] {
+  staleUnder(plan: P): Cell[] {
     const now = this.#core.cells();
-    const then = this.#core.cellsUnder(new Book(this.#core.book.manifest, plan));
+    const then = this.#core.cellsUnder(new Book(this.#core.book.manifest, plan, this.rules));
     return then.all().filter(cell => cell.status === 'stale' && now.cell(cell)?.status !== 'stale');
   }
 

@@ -1,30 +1,33 @@
 /** What a step sees, and which of it the journal keeps. */
 
-import { environmentFor } from '../../cluster/plan/environment.ts';
-import { noProxyFor } from '../../cluster/plan/no-proxy.ts';
-import type { Plan } from '../../cluster/plan/plan.ts';
 import type { Step } from '../book/manifest.ts';
-import { BOOK_FOLDER, type StatePaths } from '../state.ts';
+import type { Plan } from '../plan.ts';
+import type { PlanRules } from '../plan-rules.ts';
+import type { StatePaths } from '../state.ts';
 import type { Inputs } from './cells/derive.ts';
 import { hostOf } from './cells/subjects.ts';
 
+interface Planned {
+  plan: Plan | null;
+  rules: PlanRules;
+}
+
 export function environmentOf(
-  plan: Plan | null,
+  { plan, rules }: Planned,
   paths: StatePaths,
   step: Pick<Step, 'on'>,
   subject: string,
 ): Record<string, string> {
   const on = hostOf(step, subject) === 'workstation' ? 'workstation' : 'machine';
-  const env = environmentFor(plan, paths, subject, { checkout: BOOK_FOLDER, on });
-  return on === 'workstation' ? { ...env, ...noProxyFor(env, process.env) } : env;
+  return rules.environment(plan, paths, subject, on);
 }
 
 /** The values of the variables that a step uses; one environment a subject and host is made, once. */
-export function inputsOf(plan: Plan | null, paths: StatePaths): Inputs {
+export function inputsOf(planned: Planned, paths: StatePaths): Inputs {
   const made = new Map<string, Record<string, string>>();
   return (step, subject) => {
     const key = `${hostOf(step, subject)} ${subject}`;
-    const env = made.get(key) ?? environmentOf(plan, paths, step, subject);
+    const env = made.get(key) ?? environmentOf(planned, paths, step, subject);
     made.set(key, env);
     return usedBy(step, env);
   };

@@ -110,7 +110,7 @@ function prober(core: Core, signal?: AbortSignal) {
   ) => {
     const host = hostOf(place, machine);
     if (silent.has(host)) return silent.get(host);
-    const env = { ...environmentOf(core.book.plan, core.paths, place, machine), ...values };
+    const env = { ...environmentOf(core.book, core.paths, place, machine), ...values };
     try {
       const { holds, reason } = asLooked(
         await core.hosts.machine(host).capture(script, env, TEST_LIMIT_MS, signal),

@@ -3,10 +3,11 @@
  */
 
 import type { ErrorCode } from '../../base/errors.ts';
-import type { Plan } from '../../cluster/plan/plan.ts';
 import type { Manifest } from '../book/manifest.ts';
 import type { Cell, Outcome, RunEvent, RunMode } from '../events.ts';
 import type { Machine, Size } from '../machine/machine.ts';
+import type { Plan } from '../plan.ts';
+import type { PlanRules } from '../plan-rules.ts';
 import type { CellRef } from './cells/subjects.ts';
 import type { Closed } from './series/closure.ts';
 
@@ -86,22 +87,23 @@ export interface SeriesOptions {
   ended?: (step: string, signal?: AbortSignal) => Promise<void>;
 }
 
-export interface Runner {
+export interface Runner<P extends Plan = Plan> {
   /** The steps run in `kfs start`, which owns the state directory. */
   readonly attached?: boolean;
+  readonly rules: PlanRules<P>;
   manifest(): Manifest;
   /** A new manifest after the book changed on disk; cells are derived anew. */
   setManifest(manifest: Manifest): void;
   /** null while there is no plan; then only workstation steps without `for` have subjects. */
-  plan(): Plan | null;
-  setPlan(plan: Plan | null): void;
+  plan(): P | null;
+  setPlan(plan: P | null): void;
   /** Every cell of the matrix, in the book's order. */
   cells(): Cell[];
   cell(step: string, subject: string): Cell | undefined;
   /** Environment a step sees for a subject: what `kfs plan env` and "show values" print. */
   environment(step: string, subject: string): Record<string, string>;
   /** Cells that would become stale under another plan. */
-  staleUnder(plan: Plan): Cell[];
+  staleUnder(plan: P): Cell[];
   /**
    * Events as they happen; after the journal has them. `cell` is the state after the event. Returns the
    * unsubscribe. A listener that takes long over output falls behind and misses pieces of it (the offsets show

@@ -1,17 +1,18 @@
 /** The page Machine's answer. Pages that ask for one machine at the same time share one look at it. */
+
 import { explainMachine } from '../../cluster/observe/explain/explain.ts';
+import type { ClusterRunner } from '../../cluster/plan/for-runner.ts';
 import type { Replies } from '../protocol/messages.ts';
-import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';
 import { Refused } from './refused.ts';
 
 export class ExplainService {
-  readonly #runner: Pick<Runner, 'plan' | 'manifest'>;
+  readonly #runner: Pick<ClusterRunner, 'plan' | 'manifest'>;
   readonly #paths: StatePaths;
   readonly #looks = new Map<string, Promise<Replies['explain']>>();
   readonly #closing = new AbortController();
 
-  constructor(runner: Pick<Runner, 'plan' | 'manifest'>, paths: StatePaths) {
+  constructor(runner: Pick<ClusterRunner, 'plan' | 'manifest'>, paths: StatePaths) {
     this.#runner = runner;
     this.#paths = paths;
   }

@@ -3,8 +3,8 @@
 import { pressSwitch } from '../../cluster/in-lab/switches.ts';
 import { Timeline } from '../../cluster/observe/health/timeline.ts';
 import { ClusterWatch } from '../../cluster/observe/health/watch.ts';
+import type { ClusterRunner } from '../../cluster/plan/for-runner.ts';
 import type { LabSwitch, Replies } from '../protocol/messages.ts';
-import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';
 import { Refused } from './refused.ts';
 
@@ -12,13 +12,13 @@ import { Refused } from './refused.ts';
 const LINGER_MS = 10_000;
 
 export class HealthService {
-  readonly #runner: Pick<Runner, 'plan' | 'cells' | 'machine'>;
+  readonly #runner: Pick<ClusterRunner, 'plan' | 'cells' | 'machine'>;
   readonly #paths: StatePaths;
   readonly #timeline = new Timeline();
   #watch: Promise<ClusterWatch> | undefined;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(runner: Pick<Runner, 'plan' | 'cells' | 'machine'>, paths: StatePaths) {
+  constructor(runner: Pick<ClusterRunner, 'plan' | 'cells' | 'machine'>, paths: StatePaths) {
     this.#runner = runner;
     this.#paths = paths;
   }

@@ -2,6 +2,7 @@
  * What all pages see at once: the runner's events, the cells that changed by them, the series and the shells.
  * One subscription to the runner, many pages.
  */
+import type { ClusterRunner } from '../../cluster/plan/for-runner.ts';
 import type { Cell, RunEvent } from '../events.ts';
 import {
   type BookState,
@@ -12,7 +13,6 @@ import {
 } from '../protocol/messages.ts';
 import { keyOf } from '../run/cells/subjects.ts';
 import { chosenRoute } from '../run/chosen-route.ts';
-import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';
 import { bookInfo, planInfo } from './book-info.ts';
 import { cellView } from './cell-view.ts';
@@ -33,7 +33,7 @@ export interface Page {
 }
 
 export class Hub {
-  readonly runner: Runner;
+  readonly runner: ClusterRunner;
   readonly server: string;
   readonly pages = new Set<Page>();
   readonly series: Series;
@@ -51,7 +51,7 @@ export class Hub {
   #closed = false;
   #unsubscribe: () => void;
 
-  constructor(runner: Runner, server: string, paths: StatePaths) {
+  constructor(runner: ClusterRunner, server: string, paths: StatePaths) {
     this.#paths = paths;
     this.runner = runner;
     this.server = server;

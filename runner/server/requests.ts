@@ -126,7 +126,7 @@ const ANSWERS: Answers = {
       machine === 'workstation' || hub.runner.plan()?.machines.some(({ name }) => name === machine);
     if (!known) throw new Refused('subject-unknown', `The plan has no machine ${machine}.`);
     const on = machine === 'workstation' ? machine : 'all';
-    const env = environmentOf(hub.runner.plan(), paths, { on }, machine);
+    const env = environmentOf({ plan: hub.runner.plan(), rules: hub.runner.rules }, paths, { on }, machine);
     // Without a locale, readline takes the bytes of other letters for commands. sshd passes none on.
     const LANG = (machine === 'workstation' && process.env.LANG) || 'C.UTF-8';
     const open = () => hub.shells.open(machine, size, { LANG, ...env });

@@ -1,9 +1,10 @@
 /** One HTTP server on 127.0.0.1: the built book, and behind the token the runner. Wiring only. */
+
 import { randomBytes } from 'node:crypto';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { KfsError } from '../../base/errors.ts';
-import type { Runner } from '../run/runner.ts';
+import type { ClusterRunner } from '../../cluster/plan/for-runner.ts';
 import type { StatePaths } from '../state.ts';
 import { certificatesOf } from './certificates.ts';
 import { ExplainService } from './explain-service.ts';
@@ -18,7 +19,7 @@ import { type Site, serveSite } from './static.ts';
 import { TraceService } from './trace-service.ts';
 
 export interface ServerOptions {
-  runner: Runner;
+  runner: ClusterRunner;
   paths: StatePaths;
   site: Site;
   /** 0 lets the system choose. */

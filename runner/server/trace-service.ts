@@ -1,18 +1,19 @@
 /** The reader's own trace on the page How Kubernetes works. All pages share one, which ends by itself. */
+
 import { merge } from '../../cluster/observe/trace/merge.ts';
 import { hasKubectl, TraceRun, USUAL_TIMEOUT_MS } from '../../cluster/observe/trace/run.ts';
+import type { ClusterRunner } from '../../cluster/plan/for-runner.ts';
 import type { LiveTrace } from '../protocol/messages.ts';
-import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';
 import { describe } from './refused.ts';
 
 export class TraceService {
-  readonly #runner: Pick<Runner, 'plan' | 'machine'>;
+  readonly #runner: Pick<ClusterRunner, 'plan' | 'machine'>;
   readonly #paths: StatePaths;
   #latest: { run: TraceRun; stop: AbortController; failure?: LiveTrace['failure'] } | undefined;
   #running: Promise<void> | undefined;
 
-  constructor(runner: Pick<Runner, 'plan' | 'machine'>, paths: StatePaths) {
+  constructor(runner: Pick<ClusterRunner, 'plan' | 'machine'>, paths: StatePaths) {
     this.#runner = runner;
     this.#paths = paths;
   }

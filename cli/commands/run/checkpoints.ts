@@ -1,9 +1,11 @@
 /** Restores and saves the lab's checkpoints during a run of the book, and prints what it does. */
+
 import { duration } from '../../../base/duration.ts';
 import { KfsError } from '../../../base/errors.ts';
 import { type ChapterCheckpoints, holdsAgain } from '../../../cluster/in-lab/checkpoints/chapters.ts';
 import { openRunner } from '../../../cluster/operate/open.ts';
-import type { Runner, Selection } from '../../../runner/run/runner.ts';
+import type { ClusterRunner } from '../../../cluster/plan/for-runner.ts';
+import type { Selection } from '../../../runner/run/runner.ts';
 import { chosenSteps } from '../../../runner/run/series/chosen.ts';
 import { type Globals, paint } from '../../context.ts';
 
@@ -11,7 +13,7 @@ const say = (text: string): void => void process.stderr.write(`${text}\n`);
 
 export interface Begun {
   /** Another one than before when the lab was restored: its journal is that of the chapter's end. */
-  runner: Runner;
+  runner: ClusterRunner;
   /** What is left to run; undefined when that is nothing. */
   selection: Selection | undefined;
   /** Ids of the steps that were asked for and need not run. */
@@ -24,7 +26,7 @@ export interface Begun {
  */
 export async function restoreIfUnchanged(
   checkpoints: ChapterCheckpoints,
-  runner: Runner,
+  runner: ClusterRunner,
   selection: Selection,
   context: Globals,
 ): Promise<Begun> {
@@ -65,7 +67,7 @@ function tell(chapter: string, title: string, json: boolean): void {
 /** The run continues even if the checkpoint can't be saved, such as on a full disk. */
 export async function saveChapterEnd(
   checkpoints: ChapterCheckpoints,
-  runner: Runner,
+  runner: ClusterRunner,
   step: string,
   signal?: AbortSignal,
 ): Promise<void> {

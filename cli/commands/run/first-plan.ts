@@ -4,11 +4,12 @@
  */
 
 import { KfsError } from '../../../base/errors.ts';
+import type { ClusterRunner } from '../../../cluster/plan/for-runner.ts';
 import { loadPlan } from '../../../cluster/plan/load.ts';
 import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Step } from '../../../runner/book/manifest.ts';
 import { subjectsOfStep } from '../../../runner/run/cells/subjects.ts';
-import type { Runner, Selection } from '../../../runner/run/runner.ts';
+import type { Selection } from '../../../runner/run/runner.ts';
 import { chosenSteps } from '../../../runner/run/series/chosen.ts';
 import { CHECKOUT } from '../../../runner/state.ts';
 import type { Globals } from '../../context.ts';
@@ -17,7 +18,7 @@ export const isOfLab = (plan: Plan): boolean => plan.machines.every(({ power }) 
 
 /** Whether the run is in the lab, by flag or by answer. The runner has the plan then. */
 export async function firstPlan(
-  runner: Runner,
+  runner: ClusterRunner,
   selection: Selection,
   asked: { lab: boolean; mayAsk: boolean },
   context: Globals,
@@ -46,7 +47,7 @@ export async function firstPlan(
 }
 
 /** The step that writes the example's plan is on the workstation, and is known by the file that it names. */
-const needsPlan = (runner: Runner, selection: Selection): boolean =>
+const needsPlan = (runner: ClusterRunner, selection: Selection): boolean =>
   chosenSteps(runner.manifest(), selection).some(
     step => subjectsOfStep(step, null).length === 0 || writesPlan(step),
   );
@@ -58,12 +59,12 @@ const writersIn = (steps: Step[]): Step[] =>
   steps.filter(step => step.kind === 'step' && !step.when && writesPlan(step));
 
 /** Whether the example's plan would be written on the way. Whoever names its step, or ends with it, wants that plan. */
-function writesUnasked(runner: Runner, selection: Selection): boolean {
+function writesUnasked(runner: ClusterRunner, selection: Selection): boolean {
   const named = [...selection.what, selection.to];
   return writersIn(chosenSteps(runner.manifest(), selection)).some(({ id }) => !named.includes(id));
 }
 
-async function takeLab(runner: Runner, context: Globals): Promise<void> {
+async function takeLab(runner: ClusterRunner, context: Globals): Promise<void> {
   const { readyLab } = await import('./lab-ready.ts');
   await readyLab(context);
   runner.setPlan(loadPlan(context.paths.plan));

@@ -8,10 +8,10 @@ import { ChapterCheckpoints } from '../../../cluster/in-lab/checkpoints/chapters
 import { LabPreparer } from '../../../cluster/in-lab/preparer.ts';
 import { labWork } from '../../../cluster/in-lab/work.ts';
 import { openRunner, planOrNull } from '../../../cluster/operate/open.ts';
+import type { ClusterRunner } from '../../../cluster/plan/for-runner.ts';
 import { compileBook } from '../../../runner/book/compile.ts';
 import { isGood } from '../../../runner/events.ts';
 import { buildSite } from '../../../runner/publish/build-site.ts';
-import type { Runner } from '../../../runner/run/runner.ts';
 import {
   answers,
   readAddress,
@@ -71,7 +71,7 @@ export async function start(at: Globals, options: StartOptions): Promise<void> {
 }
 
 /** As `kfs run` does: who clicks through the book can return to the end of a chapter, too. */
-function saveChapterEnds({ paths }: Globals, runner: Runner, { series }: RunningServer['hub']): void {
+function saveChapterEnds({ paths }: Globals, runner: ClusterRunner, { series }: RunningServer['hub']): void {
   const checkpoints = new ChapterCheckpoints(paths, false);
   let saving = Promise.resolve();
   series.between = () => saving;
@@ -82,7 +82,7 @@ function saveChapterEnds({ paths }: Globals, runner: Runner, { series }: Running
 }
 
 /** A plan that is wrong is no reason to stay away: the page is where it can be corrected. Nothing runs on it. */
-async function open(at: Globals): Promise<{ runner: Runner; planProblem?: string }> {
+async function open(at: Globals): Promise<{ runner: ClusterRunner; planProblem?: string }> {
   try {
     return { runner: await openRunner(at) };
   } catch (error) {
@@ -91,7 +91,7 @@ async function open(at: Globals): Promise<{ runner: Runner; planProblem?: string
   }
 }
 
-async function serve(at: Globals, runner: Runner, port: number | undefined): Promise<RunningServer> {
+async function serve(at: Globals, runner: ClusterRunner, port: number | undefined): Promise<RunningServer> {
   const site = await prepareSite(sources(at), () => {
     if (!at.json) process.stderr.write('kfs: building the pages, because something has changed\n');
   });
@@ -189,7 +189,7 @@ function tell(url: string, at: Globals, options: StartOptions): void {
   if (options.open && hasDisplay()) openBrowser(url, root);
 }
 
-function goodbye(runner: Runner): string {
+function goodbye(runner: ClusterRunner): string {
   const running = runner.cells().filter(({ status }) => status === 'running');
   if (running.length === 0) return 'kfs: the runner has ended.';
   const steps = running.map(({ step, subject }) => `${step} on ${subject}`).join(', ');

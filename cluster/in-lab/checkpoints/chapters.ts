@@ -2,6 +2,7 @@
  * Checkpoints of the lab at the ends of chapters. A run of the book saves them. A run on empty disks begins at the
  * last checkpoint whose inputs haven't changed.
  */
+
 import { hash } from 'node:crypto';
 import { dirname, relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -15,10 +16,12 @@ import { readPlan } from '../../../lab/spec.ts';
 import type { Manifest } from '../../../runner/book/manifest.ts';
 import { isGood } from '../../../runner/events.ts';
 import { Book } from '../../../runner/run/cells/subjects.ts';
-import type { Runner, Selection } from '../../../runner/run/runner.ts';
+import type { Selection } from '../../../runner/run/runner.ts';
 import { BOOK_FOLDER, type StatePaths, statePaths } from '../../../runner/state.ts';
 import { inventory } from '../../pki/inventory.ts';
 import { dueFrom } from '../../pki/lifetime.ts';
+import type { ClusterRunner } from '../../plan/for-runner.ts';
+import { CLUSTER_RULES } from '../../plan/for-runner.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { openState } from '../../state/open.ts';
 import { relocate } from '../../state/relocate.ts';
@@ -126,13 +129,17 @@ export class ChapterCheckpoints {
 
   /** Saves a checkpoint if `step` is the last of a chapter, everything up to it is done, and nothing after it was begun. */
   async save(
-    runner: Runner,
+    runner: ClusterRunner,
     step: string,
     signal?: AbortSignal,
     begin?: (end: ChapterEnd) => void,
   ): Promise<ChapterEnd | undefined> {
     const [manifest, plan] = [runner.manifest(), runner.plan()];
-    if (!plan || !endsChapter(manifest, new Book(manifest, plan), step) || !isWhole(runner, step))
+    if (
+      !plan ||
+      !endsChapter(manifest, new Book(manifest, plan, CLUSTER_RULES), step) ||
+      !isWhole(runner, step)
+    )
       return undefined;
     if (!(await this.isFor(plan, 'begun'))) return undefined;
     const end = (await this.#ends(manifest, plan)).find(one => one.step === step)!;
@@ -182,7 +189,7 @@ function firstDue(pki: string): string {
 }
 
 /** A step with `asked` or `unless` isn't part of every run, so it counts only once it has run. */
-export function isWhole(runner: Pick<Runner, 'manifest' | 'cells'>, step: string): boolean {
+export function isWhole(runner: Pick<ClusterRunner, 'manifest' | 'cells'>, step: string): boolean {
   const { steps } = runner.manifest();
   const optional = new Set(steps.flatMap(({ id, asked, unless }) => (asked || unless ? [id] : [])));
   const cells = runner.cells().filter(cell => !optional.has(cell.step) || cell.run !== undefined);
@@ -196,7 +203,7 @@ export function isWhole(runner: Pick<Runner, 'manifest' | 'cells'>, step: string
 
 /** Resolves when every check of the chapter holds again: what was cut off takes its time to come back. */
 export async function holdsAgain(
-  runner: Runner,
+  runner: ClusterRunner,
   { chapter, title }: Pick<ChapterEnd, 'chapter' | 'title'>,
 ): Promise<void> {
   for (const deadline = Date.now() + START_LIMIT_MS; ; await sleep(ASK_AGAIN_MS)) {

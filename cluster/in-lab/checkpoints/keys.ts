@@ -9,6 +9,7 @@ import type { Manifest, Step } from '../../../runner/book/manifest.ts';
 import { Book, hostOf } from '../../../runner/run/cells/subjects.ts';
 import { inputsOf } from '../../../runner/run/environment.ts';
 import { CHECKOUT, type StatePaths } from '../../../runner/state.ts';
+import { CLUSTER_RULES } from '../../plan/for-runner.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { contentsOf } from '../../plan/variables.ts';
 import { digestOfProgram } from './program.ts';
@@ -59,8 +60,8 @@ export function chapterEnds(
   machines: string,
   checkout = CHECKOUT,
 ): ChapterEnd[] {
-  const book = new Book(manifest, plan);
-  const inputs = inputsOf(plan, paths);
+  const book = new Book(manifest, plan, CLUSTER_RULES);
+  const inputs = inputsOf({ plan, rules: CLUSTER_RULES }, paths);
   const works = new Map<string, string>();
   const workOf = (command: string) => {
     const [modules, data] = WORK[command]!;

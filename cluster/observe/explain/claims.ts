@@ -1,4 +1,5 @@
 /** Everything that the book says about a machine's files: who writes each, and with which contents. */
+
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { effectsOf, type PlacedEffect } from '../../../runner/book/effects.ts';
@@ -6,6 +7,7 @@ import type { Archive, Effect } from '../../../runner/book/effects-of-programs.t
 import { UNKNOWN } from '../../../runner/book/shell/expand.ts';
 import { environmentOf } from '../../../runner/run/environment.ts';
 import { CHECKOUT } from '../../../runner/state.ts';
+import { CLUSTER_RULES } from '../../plan/for-runner.ts';
 import { type Expected, expectedOf, expectedText } from './expected.ts';
 import { ignitionEffects } from './ignition.ts';
 import type { Sources, Version } from './versions.ts';
@@ -44,7 +46,7 @@ export function claimsOn(machine: string, versions: Version[], { manifest, plan,
     removed: [],
     chmodded: [],
   };
-  const today = environmentOf(plan, paths, { on: 'workstation' }, machine);
+  const today = environmentOf({ plan, rules: CLUSTER_RULES }, paths, { on: 'workstation' }, machine);
   const effectsIn = remembered();
   for (const version of versions) {
     const { step, subject, run, isToday } = version;

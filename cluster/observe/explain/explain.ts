@@ -1,9 +1,11 @@
 /** Looks at a machine, and gives everything on it a reason from the book, or says that it has none. */
+
 import { posix } from 'node:path';
 import { KfsError } from '../../../base/errors.ts';
 import { readJournal } from '../../../runner/journal/read-journal.ts';
 import { environmentOf } from '../../../runner/run/environment.ts';
 import { filesOf, loadComponents } from '../../../software/component.ts';
+import { CLUSTER_RULES } from '../../plan/for-runner.ts';
 import { type Claims, claimsOn, expectedIn, isBelow, standingClaims } from './claims.ts';
 import { comparedText, judgeFile, missingFiles } from './files.ts';
 import { type Request, takeInventory } from './inventory.ts';
@@ -88,7 +90,7 @@ const directoriesOf = (paths: string[]): Set<string> =>
 function judge(question: Question, known: Pick<Scene, 'claims' | 'notes' | 'inventory'>): ExplainedMachine {
   const { machine, manifest, plan, paths, asked } = question;
   const { notes, inventory } = known;
-  const fits = matcher(environmentOf(plan, paths, { on: 'all' }, machine));
+  const fits = matcher(environmentOf({ plan, rules: CLUSTER_RULES }, paths, { on: 'all' }, machine));
   const scene: Scene = { ...known, manifest, fits, origins: new Origins(manifest, inventory.packages) };
   const isParent = (path: string) => inventory.files.some(file => file.path.startsWith(`${path}/`));
   const seen = inventory.files.filter(({ type, path }) => type !== 'directory' || !isParent(path));

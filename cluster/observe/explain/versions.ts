@@ -1,10 +1,12 @@
 /** Each step as it stands today, and as it was when it ran. Every edition's journal has kept the text and the variables. */
+
 import type { Manifest, Step } from '../../../runner/book/manifest.ts';
 import type { JournalView } from '../../../runner/journal/journal.ts';
 import { History, identityByName, type RunRecord } from '../../../runner/run/cells/history.ts';
 import { hostOf, subjectsOfStep } from '../../../runner/run/cells/subjects.ts';
 import { environmentOf } from '../../../runner/run/environment.ts';
 import type { StatePaths } from '../../../runner/state.ts';
+import { CLUSTER_RULES } from '../../plan/for-runner.ts';
 import type { Plan } from '../../plan/plan.ts';
 
 export interface Version {
@@ -32,7 +34,7 @@ export function versionsFor(
   { manifest, plan, paths }: Sources,
   journal: JournalView,
 ): Version[] {
-  const environment = environmentOf(plan, paths, { on: 'workstation' }, machine);
+  const environment = environmentOf({ plan, rules: CLUSTER_RULES }, paths, { on: 'workstation' }, machine);
   const locations = Object.fromEntries(LOCATIONS.map(name => [name, environment[name] ?? '']));
   const mayTouch = (step: Step, subject: string) =>
     !step.exercise && (subject === machine || (step.on === 'workstation' && /\bssh\b/.test(step.text)));
@@ -43,7 +45,10 @@ export function versionsFor(
         step,
         subject,
         host: hostOf(step, subject),
-        variables: subject === machine ? environment : environmentOf(plan, paths, step, subject),
+        variables:
+          subject === machine
+            ? environment
+            : environmentOf({ plan, rules: CLUSTER_RULES }, paths, step, subject),
         isToday: true,
       })),
   );

@@ -1,10 +1,12 @@
 /** A watch with connections of its own, for a command. It takes no lock, so it works beside a runner. */
+
 import { compileBook } from '../../../runner/book/compile.ts';
 import type { Machine } from '../../../runner/machine/machine.ts';
 import { machineNamed } from '../../../runner/machine/named.ts';
 import { readCells } from '../../../runner/run/cells/read-cells.ts';
 import type { Workspace } from '../../../runner/state.ts';
 import { planOnDisk } from '../../operate/open.ts';
+import { CLUSTER_RULES } from '../../plan/for-runner.ts';
 import { loadPlan } from '../../plan/load.ts';
 import { ClusterWatch } from './watch.ts';
 
@@ -18,7 +20,7 @@ export async function openWatch(workspace: Workspace): Promise<OpenWatch> {
   const { paths } = workspace;
   let plan = loadPlan(paths.plan);
   const manifest = await compileBook(workspace.book);
-  const cells = readCells({ manifest, plan, paths });
+  const cells = readCells({ rules: CLUSTER_RULES, manifest, plan, paths });
   const machines = new Map<string, Machine>();
   const watch = await ClusterWatch.start({
     paths,

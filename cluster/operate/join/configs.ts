@@ -7,6 +7,7 @@ import type { Runner } from '../../../runner/run/runner.ts';
 import { inRounds, type Obstacle, obstacleIn } from '../../../runner/run/series/rounds.ts';
 import type { Workspace } from '../../../runner/state.ts';
 import type { InstallMachine } from '../../install/arming.ts';
+import { CLUSTER_RULES } from '../../plan/for-runner.ts';
 import { loadPlan } from '../../plan/load.ts';
 
 /** Resolves with undefined when all configs are there. */
@@ -55,8 +56,13 @@ export async function isConfigOutdated(
   try {
     const entries = new History(journal.events()).entries(config, name);
     const then = entries.findLast(({ run }) => run?.finished?.outcome === 'done')?.run?.started.inputs ?? {};
-    const now = environmentOf(loadPlan(paths.plan), paths, { on: 'workstation' }, name);
-    return differing(now, then).length > 0;
+    const now = environmentOf(
+      { plan: loadPlan(paths.plan), rules: CLUSTER_RULES },
+      paths,
+      { on: 'workstation' },
+      name,
+    );
+    return differing(CLUSTER_RULES, now, then).length > 0;
   } finally {
     journal.close();
   }

@@ -1,7 +1,7 @@
 import { formatError } from '../../../base/errors.ts';
 import { machineNamed } from '../../../runner/machine/named.ts';
 import { type CellRef, keyOf } from '../../../runner/run/cells/subjects.ts';
-import type { Runner, Selection } from '../../../runner/run/runner.ts';
+import type { Selection } from '../../../runner/run/runner.ts';
 import {
   inRounds,
   type Obstacle,
@@ -12,6 +12,7 @@ import {
 import type { StatePaths } from '../../../runner/state.ts';
 import { Armings } from '../../install/arming.ts';
 import { adviceOnBackup } from '../../pki/unsaved.ts';
+import type { ClusterRunner } from '../../plan/for-runner.ts';
 import { whereKeysAllow } from '../backup/keys.ts';
 import { Absent } from './absent.ts';
 import type { Reach } from './answering.ts';
@@ -26,7 +27,7 @@ export interface NewcomersOptions {
   paths: StatePaths;
   /** Runs a selection and shows it. `destroy`: machines whose disks may be used. After `signal`, no further step begins. */
   run(
-    runner: Runner,
+    runner: ClusterRunner,
     selection: Selection,
     title: string,
     options: { destroy: string[]; signal: AbortSignal },
@@ -68,7 +69,7 @@ export class Newcomers {
     };
   }
 
-  begin(runner: Runner, { unprepared, installed, behind }: Waiting): void {
+  begin(runner: ClusterRunner, { unprepared, installed, behind }: Waiting): void {
     const { signal, tell } = this.#options;
     if (signal?.aborted) return;
     const report = (error: unknown) => tell(formatError(error));
@@ -97,7 +98,7 @@ export class Newcomers {
 
   /** Whatever keeps the work from its end is told and recorded, and delays the next try. */
   async #attempt(
-    runner: Runner,
+    runner: ClusterRunner,
     names: string[],
     goal: string,
     work: () => Promise<Obstacle | undefined>,
@@ -125,7 +126,7 @@ export class Newcomers {
     tell(`${names.join(', ')} couldn't ${goal} yet. ${next}\n  ${obstacleInWords(obstacle)}`);
   }
 
-  async #catchUp(runner: Runner, names: string[]): Promise<Obstacle | undefined> {
+  async #catchUp(runner: ClusterRunner, names: string[]): Promise<Obstacle | undefined> {
     if (!(await this.#absent.areBehind(runner, names))) return undefined;
     const off = await this.#absent.off(othersThan(runner, names));
     const obstacle = await this.#rounds(runner, [], off, `back: ${names.join(', ')}`);
@@ -133,7 +134,7 @@ export class Newcomers {
     return obstacle;
   }
 
-  async #join(runner: Runner, names: string[]): Promise<Obstacle | undefined> {
+  async #join(runner: ClusterRunner, names: string[]): Promise<Obstacle | undefined> {
     const { paths, tell } = this.#options;
     const title = names.length > 1 ? `new machines: ${names.join(', ')}` : `new machine: ${names[0]}`;
     const { cells } = runner.joining(names);
@@ -150,7 +151,7 @@ export class Newcomers {
 
   /** Other machines that haven't finished joining are left alone, like those that are off. */
   async #rounds(
-    runner: Runner,
+    runner: ClusterRunner,
     names: string[],
     off: string[],
     title: string,
@@ -179,7 +180,7 @@ export class Newcomers {
   }
 }
 
-const othersThan = (runner: Runner, names: string[]): string[] =>
+const othersThan = (runner: ClusterRunner, names: string[]): string[] =>
   runner.plan()?.machines.flatMap(({ name }) => (names.includes(name) ? [] : [name])) ?? [];
 
 /**
@@ -187,7 +188,7 @@ const othersThan = (runner: Runner, names: string[]): string[] =>
  * the machine was there before and has a new disk, so that nothing is done on it any more.
  */
 async function checkInstalled(
-  runner: Runner,
+  runner: ClusterRunner,
   names: string[],
   left: CellRef[],
 ): Promise<Obstacle | undefined> {

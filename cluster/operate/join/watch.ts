@@ -3,10 +3,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatError, KfsError } from '../../../base/errors.ts';
 import { isServed } from '../../../runner/control/socket.ts';
-import type { Runner } from '../../../runner/run/runner.ts';
 import type { Workspace } from '../../../runner/state.ts';
 import { Armings } from '../../install/arming.ts';
 import { machinesOf } from '../../install/machines.ts';
+import type { ClusterRunner } from '../../plan/for-runner.ts';
 import { openRunner, planOnDisk } from '../open.ts';
 import { Newcomers, type NewcomersOptions } from './newcomers.ts';
 import { type Setback, Setbacks } from './setbacks.ts';
@@ -59,7 +59,7 @@ async function work(
   first: Waiting,
   look: () => Promise<Waiting>,
 ): Promise<string> {
-  let runner: Runner;
+  let runner: ClusterRunner;
   try {
     runner = await openRunner(at);
   } catch (error) {

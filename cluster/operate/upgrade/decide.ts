@@ -1,4 +1,5 @@
 /** What an upgrade refuses, what it has to do, and when it notes its way back. Deciding writes nothing. */
+
 import { KfsError } from '../../../base/errors.ts';
 import type { Manifest } from '../../../runner/book/manifest.ts';
 import { assertHere } from '../../../runner/journal/handover.ts';
@@ -6,6 +7,7 @@ import { machineNamed } from '../../../runner/machine/named.ts';
 import { withCells } from '../../../runner/run/cells/read-cells.ts';
 import type { StatePaths } from '../../../runner/state.ts';
 import { planDigest, savePlan } from '../../plan/edit.ts';
+import { CLUSTER_RULES } from '../../plan/for-runner.ts';
 import { loadPlan, readPlanText } from '../../plan/load.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { ProcedureProgress } from '../procedure/progress.ts';
@@ -24,7 +26,7 @@ export function decidePrograms(paths: StatePaths, manifest: Manifest, back: bool
   const text = readPlanText(paths.plan);
   const now = loadPlan(paths.plan);
   const last = wayBack.readLastUpgrade(paths);
-  const installed = withCells({ manifest, plan: now, paths }, (cells, book) =>
+  const installed = withCells({ rules: CLUSTER_RULES, manifest, plan: now, paths }, (cells, book) =>
     installedVersions(book, cells),
   );
   const way = back ? wayBack.versionsBefore(last, installed) : undefined;
@@ -35,7 +37,9 @@ export function decidePrograms(paths: StatePaths, manifest: Manifest, back: bool
   );
   assertNoSkip(changes);
   assertWayDown(changesTo(plan.versions, installed));
-  const work = withCells({ manifest, plan, paths }, (cells, book) => workOf(book, cells, changes, !back));
+  const work = withCells({ rules: CLUSTER_RULES, manifest, plan, paths }, (cells, book) =>
+    workOf(book, cells, changes, !back),
+  );
   const progress = new ProcedureProgress(paths, 'upgrade');
   if (changes.length + work.length === 0 && progress.about === undefined) return undefined;
   progress.begin(JSON.stringify([back, plan.versions]));
@@ -57,7 +61,7 @@ export function decidePrograms(paths: StatePaths, manifest: Manifest, back: bool
 /** Undefined if nothing is to do. `on` names some of the machines. */
 export async function decideOs(paths: StatePaths, manifest: Manifest, back: boolean, on?: string[]) {
   const plan = loadPlan(paths.plan);
-  const { copies, stale } = withCells({ manifest, plan, paths }, (cells, book) => ({
+  const { copies, stale } = withCells({ rules: CLUSTER_RULES, manifest, plan, paths }, (cells, book) => ({
     copies: back || on ? undefined : copiesOf(book, cells),
     stale: workOf(book, cells, []),
   }));

@@ -2,9 +2,11 @@
  * A process of its own with the runner and its server, as `kfs start` has them, over a book of a few steps and no
  * pages. Arguments: state directory, ssh_config and name there of the machine that the plan calls n1. Prints its address; ends when stdin does.
  */
+
 import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import { sshMachine } from '../../../runner/machine/ssh.ts';
 import { createRunner } from '../../../runner/run/engine.ts';
 import { testBook, testPlan } from '../../../runner/run/testing/book.ts';
@@ -43,7 +45,13 @@ if (import.meta.main) {
   writeFileSync(join(site, 'index.html'), '<!doctype html><title>Book</title>');
   const paths = statePaths(join(dir, 'state'));
   const machines = (machine: string) => (machine === 'n1' ? sshMachine({ name, configFile }) : null);
-  const runner = await createRunner({ manifest: RIG_BOOK, plan: RIG_PLAN, paths, machines });
+  const runner = await createRunner({
+    rules: CLUSTER_RULES,
+    manifest: RIG_BOOK,
+    plan: RIG_PLAN,
+    paths,
+    machines,
+  });
   const server = await startServer({ runner, paths, site: { folder: site, scripts: [] }, port: 0 });
   process.stdout.write(`${server.url}\n`);
   process.stdin.resume().once('end', async () => {

@@ -1,5 +1,5 @@
 /** An exercise begins in a lab that is well, and only one is under way at a time. */
-import { ofLab } from '../../../cluster/plan/plan.ts';
+import { ofLab } from '../../plan.ts';
 import type { ActiveRun, Verdict } from '../active-run.ts';
 import type { Core } from '../core.ts';
 import { settle } from './look.ts';

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import type { RunEvent } from '../../events.ts';
 import { readCells } from '../engine.ts';
 import { testBook, testPlan } from '../testing/book.ts';
@@ -257,5 +258,8 @@ test('those who only look see the same cells while the runner works', async t =>
   const manifest = testBook({ a: { 'step:make': MAKE, 'show:it': {} } });
   const fixture = await openFixture(t, { manifest });
   await fixture.run('make');
-  assert.deepEqual(readCells({ manifest, plan: null, paths: fixture.paths }), fixture.runner.cells());
+  assert.deepEqual(
+    readCells({ rules: CLUSTER_RULES, manifest, plan: null, paths: fixture.paths }),
+    fixture.runner.cells(),
+  );
 });

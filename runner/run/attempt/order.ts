@@ -3,8 +3,8 @@
  * undefined to go on. A run that an earlier runner left behind enters where the journal says it was.
  */
 
-import { ofLab } from '../../../cluster/plan/plan.ts';
 import { readTranscript, TranscriptWriter } from '../../journal/transcript.ts';
+import { ofLab } from '../../plan.ts';
 import type { ActiveRun, Verdict } from '../active-run.ts';
 import type { RunRecord } from '../cells/history.ts';
 import type { Core } from '../core.ts';

@@ -129,7 +129,10 @@ export class Cells {
     const entries = this.#sources.book.isRehearsal(ref.step)
       ? all.filter(({ run }) => run && isOpen(run))
       : all;
-    return this.#folded.set(ref, fold(entries, history.identity(ref.subject), planned));
+    return this.#folded.set(
+      ref,
+      fold(this.#sources.book.rules, entries, history.identity(ref.subject), planned),
+    );
   }
 
   /** Why it is stale, whatever has happened to it since it was proven; undefined when it is not. */
@@ -253,7 +256,7 @@ export class Cells {
     )
       return this.#whatChanged(step, version.digest);
     const now = this.#sources.inputs(step, ref.subject);
-    const [name] = differ(version.inputs, now);
+    const [name] = differ(this.#sources.book.rules, version.inputs, now);
     if (name !== undefined)
       return `$${name} was ${quoted(version.inputs[name])}, now it is ${quoted(now[name])}`;
     return step.kind === 'step' ? this.#staleBeneath(step, ref, version.seq) : undefined;

@@ -1,7 +1,7 @@
 /** What the events of one cell say, before staleness: how it stands, what it was proven with, what it built. Pure. */
 
-import { contentsOf } from '../../../cluster/plan/variables.ts';
 import { type CellStatus, isGood, type Outcome } from '../../events.ts';
+import type { PlanRules } from '../../plan-rules.ts';
 import type { Entry, RunRecord } from './history.ts';
 
 /** What a cell was proven with. Several in a row are the versions that others were built on. */
@@ -30,7 +30,7 @@ export interface Folded {
 export const latest = (folded: Folded): Version | undefined => folded.versions.at(-1);
 
 /** Folds the entries that count for `identity`, in order. */
-export function fold(entries: Entry[], identity: string, planned: string): Folded {
+export function fold(rules: PlanRules, entries: Entry[], identity: string, planned: string): Folded {
   const folded: Folded = { settled: 'todo', reason: 'not run yet', versions: [] };
   for (const entry of entries) {
     if (entry.accepted) {
@@ -38,13 +38,13 @@ export function fold(entries: Entry[], identity: string, planned: string): Folde
       if ((its === identity || its === planned) && latest(folded))
         folded.versions.push({ seq: entry.seq, digest, inputs, ran: false, changed: false });
     } else if (entry.run.identities.has(identity) || entry.run.identities.has(planned)) {
-      foldRun(folded, entry.run);
+      foldRun(rules, folded, entry.run);
     }
   }
   return folded;
 }
 
-function foldRun(folded: Folded, run: RunRecord): void {
+function foldRun(rules: PlanRules, folded: Folded, run: RunRecord): void {
   const { finished } = run;
   if (finished?.outcome === 'refused') return;
   folded.run = run;
@@ -56,7 +56,7 @@ function foldRun(folded: Folded, run: RunRecord): void {
   }
   folded.current = undefined;
   if (isGood(finished.outcome)) {
-    prove(folded, run, finished);
+    prove(rules, folded, run, finished);
     return;
   }
   const settled = afterFailure(folded, run, finished.outcome);
@@ -66,7 +66,12 @@ function foldRun(folded: Folded, run: RunRecord): void {
 }
 
 /** A re-check that holds renews the proof; what it was proven with stays, so that it never clears stale. */
-function prove(folded: Folded, run: RunRecord, finished: { at: number; seq: number; reason: string }): void {
+function prove(
+  rules: PlanRules,
+  folded: Folded,
+  run: RunRecord,
+  finished: { at: number; seq: number; reason: string },
+): void {
   folded.settled = 'done';
   folded.provenAt = finished.at;
   folded.reason = finished.reason;
@@ -74,7 +79,7 @@ function prove(folded: Folded, run: RunRecord, finished: { at: number; seq: numb
   const { digest, inputs, mode } = run.started;
   if (mode === 'check' && before) return;
   const ran = run.finished?.outcome === 'done';
-  const changed = before !== undefined && ran && invalidating(before.inputs, inputs).length > 0;
+  const changed = before !== undefined && ran && invalidating(rules, before.inputs, inputs).length > 0;
   folded.versions.push({ seq: finished.seq, digest, inputs, ran, changed });
 }
 
@@ -98,8 +103,12 @@ function durationOf(run: RunRecord): number | undefined {
 }
 
 /** Names whose values differ, of those that `now` has. */
-export function differing(before: Record<string, string>, now: Record<string, string>): string[] {
-  return Object.keys(now).filter(name => contentsOf(name) !== 'location' && before[name] !== now[name]);
+export function differing(
+  rules: PlanRules,
+  before: Record<string, string>,
+  now: Record<string, string>,
+): string[] {
+  return Object.keys(now).filter(name => rules.contentsOf(name) !== 'location' && before[name] !== now[name]);
 }
 
 /**
@@ -107,9 +116,13 @@ export function differing(before: Record<string, string>, now: Record<string, st
  * what it has built for those that were there stays as it was, and so does all that stands on that. A program of another
  * version or build takes the place of the old one: who installs or starts it does so again, and nobody else has to.
  */
-export function invalidating(before: Record<string, string>, now: Record<string, string>): string[] {
-  return differing(before, now).filter(name => {
-    const contents = contentsOf(name);
+export function invalidating(
+  rules: PlanRules,
+  before: Record<string, string>,
+  now: Record<string, string>,
+): string[] {
+  return differing(rules, before, now).filter(name => {
+    const contents = rules.contentsOf(name);
     return contents === 'machines' ? !joinedOrLeft(itemsOf(before[name]), itemsOf(now[name])) : !contents;
   });
 }

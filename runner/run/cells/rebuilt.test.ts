@@ -5,6 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { before, test } from 'node:test';
+import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import { CLUSTER_VARIABLES, WORKSTATION_VARIABLES } from '../../../cluster/plan/variables.ts';
 import { compileBook } from '../../book/compile.ts';
 import type { Manifest } from '../../book/manifest.ts';
@@ -64,7 +65,7 @@ before(async () => {
 function finished(plan = PLAN): { journal: TestJournal; stale(): string[] } {
   const journal = new TestJournal(book, plan);
   journal.values(Object.fromEntries(BUILDS.map(name => [name, 'first'])));
-  const places = new Book(book, plan);
+  const places = new Book(book, plan, CLUSTER_RULES);
   for (const { id } of book.steps.filter(({ unless }) => !unless))
     for (const subject of places.subjects(id)) journal.done(id, { subject });
   const stale = () =>
@@ -115,7 +116,7 @@ test('when these were done again, nothing is left to do', () => {
   const { journal, stale } = finished();
   journal.values(Object.fromEntries(BUILDS.map(name => [name, 'second'])));
   for (const step of stale()) {
-    const [subject] = new Book(book, PLAN).subjects(step);
+    const [subject] = new Book(book, PLAN, CLUSTER_RULES).subjects(step);
     journal.done(step, { subject });
   }
   assert.deepEqual(stale(), []);

@@ -1,8 +1,9 @@
 /** Which subjects a step has under a plan, and on which host it runs for one. Pure. */
 
-import { ofLab, type Plan, subjectsOf } from '../../../cluster/plan/plan.ts';
 import { MEANINGS } from '../../book/conditions.ts';
 import type { Condition, Manifest, Step } from '../../book/manifest.ts';
+import { ofLab, type Plan, subjectsOf } from '../../plan.ts';
+import type { PlanRules } from '../../plan-rules.ts';
 
 /** A step for a subject. */
 export interface CellRef {
@@ -30,12 +31,14 @@ export const hostOf = (step: Pick<Step, 'on'>, subject: string): string =>
 export class Book {
   readonly manifest: Manifest;
   readonly plan: Plan | null;
+  readonly rules: PlanRules;
   readonly #steps: Map<string, Step>;
   readonly #subjects = new Map<string, string[]>();
   readonly #groups = new Map<string, Step[]>();
 
-  constructor(manifest: Manifest, plan: Plan | null) {
+  constructor(manifest: Manifest, plan: Plan | null, rules: PlanRules) {
     this.manifest = manifest;
+    this.rules = rules;
     this.plan = plan;
     this.#steps = new Map(manifest.steps.map(step => [step.id, step]));
     for (const step of manifest.steps) {

@@ -1,6 +1,8 @@
 /** What a cluster that is finished has to do again when machines join it. */
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import type { Role } from '../../../cluster/plan/plan.ts';
 import { compileBook } from '../../book/compile.ts';
 import { CHECKOUT, statePaths } from '../../state.ts';
@@ -39,9 +41,13 @@ const MUST_KNOW = [
 
 test('two more machines in the plan make nothing of the book stale but what must know of them', () => {
   const [one, three] = [testPlan(ALL), testPlan(ALL, ALL, ALL)];
-  const before = new Book(manifest, one);
+  const before = new Book(manifest, one, CLUSTER_RULES);
   const history = new History(everythingDone(before, one));
-  const now = new Cells({ book: new Book(manifest, three), history, inputs: inputsOf(three, PATHS) });
+  const now = new Cells({
+    book: new Book(manifest, three, CLUSTER_RULES),
+    history,
+    inputs: inputsOf({ plan: three, rules: CLUSTER_RULES }, PATHS),
+  });
   const stale = before.cells().filter(ref => now.stale(ref) !== undefined);
   assert.deepEqual(
     stale.map(({ step, subject }) => `${step} ${subject}`),
@@ -89,7 +95,7 @@ test('a step of the cluster that was done once does not wait for a machine that 
 });
 
 test('on a machine that has joined, the shared file system does not wait for the disks, which join Ceph later', () => {
-  const book = new Book(manifest, testPlan(ALL, ALL, ALL));
+  const book = new Book(manifest, testPlan(ALL, ALL, ALL), CLUSTER_RULES);
   const below = new Set<string>();
   const collect = (id: string, subject: string): void => {
     for (const { step, ways } of needsOf(book, book.step(id)!, subject))

@@ -1,6 +1,8 @@
 /** What runs by itself when a machine joins. */
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import type { Plan, Role } from '../../../cluster/plan/plan.ts';
 import { compileBook } from '../../book/compile.ts';
 import type { Manifest } from '../../book/manifest.ts';
@@ -27,7 +29,7 @@ function cluster(
   since: JournalEvent[] = [],
   seen: Record<string, string> = {},
 ) {
-  const done = everythingDone(new Book(manifest, before), before, seen).filter(
+  const done = everythingDone(new Book(manifest, before, CLUSTER_RULES), before, seen).filter(
     ({ event }) =>
       !(
         'step' in event && [event.step, `${event.step} ${event.subject}`].some(name => except.includes(name))
@@ -38,8 +40,8 @@ function cluster(
     ...since.map((event, index) => ({ seq: done.length * 2 + index, event })),
   ]);
   const cellsUnder = (book: Book) =>
-    new Cells({ book, history, inputs: inputsOf(book.plan, statePaths('/nowhere')) });
-  const book = new Book(manifest, now);
+    new Cells({ book, history, inputs: inputsOf(book, statePaths('/nowhere')) });
+  const book = new Book(manifest, now, CLUSTER_RULES);
   return { book, history, cellsUnder, cells: () => cellsUnder(book) };
 }
 
@@ -124,11 +126,11 @@ test('a new machine with the name of one that was taken out is as new to the oth
   const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, WORKER)];
   const former = { n4: 'former' };
   const at = cluster(manifest, three, four, [], [], former);
-  const once = everythingDone(new Book(manifest, four), four, former);
+  const once = everythingDone(new Book(manifest, four, CLUSTER_RULES), four, former);
   once.forEach(({ event }, index) => {
     at.history.add(1e6 + index, 'run' in event ? { ...event, run: `once-${event.run}` } : event);
   });
-  everythingDone(new Book(manifest, three), three).forEach(({ event }, index) => {
+  everythingDone(new Book(manifest, three, CLUSTER_RULES), three).forEach(({ event }, index) => {
     at.history.add(2e6 + index, 'run' in event ? { ...event, run: `again-${event.run}` } : event);
   });
   at.history.add(3e6, { type: 'machine.seen', at: 0, machine: 'n4', identity: 'new', bootId: '' });
@@ -198,7 +200,7 @@ test('a machine that joins alone gets its config, although another one is still 
 
 test('a machine gets its config, although one that has its own already is still missing', () => {
   const [four, five] = [testPlan(ALL, ALL, ALL, WORKER), testPlan(ALL, ALL, ALL, WORKER, WORKER)];
-  const book = new Book(manifest, four);
+  const book = new Book(manifest, four, CLUSTER_RULES);
   const onFourth = book
     .cells()
     .filter(({ step, subject }) => subject === 'n4' && hostOf(book.step(step)!, subject) === 'n4');
@@ -244,7 +246,7 @@ test('what was stale before the machine came stays stale, unless the machine nee
     steps: steps.map(step => (step.id === 'tune' ? { ...step, digest: 'new' } : step)),
   };
   const at = cluster(BOOK, old, testPlan(ALL, WORKER));
-  const book = new Book(changed, at.book.plan);
+  const book = new Book(changed, at.book.plan, CLUSTER_RULES);
   const now = { ...at, book, cells: () => at.cellsUnder(book) };
   const cells = told(joining(now, ['n2']).cells);
   assert.ok(!cells.includes('tune n1') && cells.includes('tune n2'), cells.join(', '));

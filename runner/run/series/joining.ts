@@ -3,9 +3,9 @@
  * book. Without new machines, that's what is left after a removal, or for a machine that was off.
  */
 
-import { contentsOf, followsMachines } from '../../../cluster/plan/variables.ts';
 import { leavesOut } from '../../book/left-out.ts';
 import type { Step } from '../../book/manifest.ts';
+import { type Contents, followsMachines } from '../../plan.ts';
 import type { Cells } from '../cells/derive.ts';
 import { differing, latest } from '../cells/fold.ts';
 import { Book, type CellRef, hostOf } from '../cells/subjects.ts';
@@ -28,7 +28,7 @@ export function joining(
   const begun = begunMachines(core);
   const absent = others.map(({ name }) => name).filter(name => off.includes(name) || !begun.has(name));
   const members = others.filter(({ name }) => begun.has(name));
-  const before = new Book(book.manifest, book.plan && { ...book.plan, machines: members });
+  const before = new Book(book.manifest, book.plan && { ...book.plan, machines: members }, book.rules);
   const reached = reachedSteps(core, before);
   // Their turns would wait for a machine that is off.
   const reserves = off.length > 0 ? [] : reserveSteps(book, reached, absent);
@@ -40,7 +40,7 @@ export function joining(
   const listsOtherMachines: Rule = (step, ref) => {
     if (step.kind === 'event' || !cells.isSame(latest(cells.folded(ref))?.digest ?? '', step.digest))
       return false;
-    const changed = changedVariables(cells, step, ref);
+    const changed = changedContents(book, cells, step, ref);
     return changed.length > 0 && changed.every(followsMachines);
   };
 
@@ -53,8 +53,7 @@ export function joining(
   // Switching on a new machine must not erase or upgrade the others, and restarts only what must know of it.
   const erasesMember: Rule = (step, { subject }) => !names.includes(subject) && step.destroys !== undefined;
   const upgradesMember: Rule = (step, ref) =>
-    !names.includes(ref.subject) &&
-    changedVariables(cells, step, ref).some(name => contentsOf(name) === 'build');
+    !names.includes(ref.subject) && changedContents(book, cells, step, ref).includes('build');
   const restartsMember: Rule = (step, ref) =>
     !names.includes(ref.subject) && Boolean(step.turn ?? step.restarts) && !isWanted(ref);
 
@@ -77,10 +76,11 @@ export function joining(
   return closeUnderNeeds(book, cells, wanted, isExcluded);
 }
 
-/** Since the cell's last proof. */
-function changedVariables(cells: Cells, step: Step, ref: CellRef): string[] {
+/** What the variables hold that have changed since the cell's last proof. */
+function changedContents({ rules }: Book, cells: Cells, step: Step, ref: CellRef): (Contents | undefined)[] {
   const proof = latest(cells.folded(ref));
-  return proof ? differing(proof.inputs, cells.inputs(step, ref.subject)) : [];
+  const names = proof ? differing(rules, proof.inputs, cells.inputs(step, ref.subject)) : [];
+  return names.map(name => rules.contentsOf(name));
 }
 
 /** The machines on which a step has run. A config on the workstation doesn't count. */

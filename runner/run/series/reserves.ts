@@ -1,5 +1,4 @@
 /** When a join also runs the steps that let the cluster survive a machine, although the reader hasn't got to them. */
-import type { Role } from '../../../cluster/plan/plan.ts';
 import type { Book } from '../cells/subjects.ts';
 
 /** The fewest machines of which one may fail, and the most copies that Ceph keeps. */
@@ -8,8 +7,8 @@ const ENOUGH = 3;
 /** Empty until the cluster has volumes, three control machines, and a machine for each copy. */
 export function reserveSteps({ manifest, plan }: Book, reached: Set<string>, absent: string[]): string[] {
   const { reserves = '', volumes = '' } = manifest.hooks;
-  const planned = (role: Role) => plan?.machines.filter(({ roles }) => roles.includes(role)) ?? [];
-  const present = (role: Role) => planned(role).filter(({ name }) => !absent.includes(name));
+  const planned = (role: string) => plan?.machines.filter(({ roles }) => roles.includes(role)) ?? [];
+  const present = (role: string) => planned(role).filter(({ name }) => !absent.includes(name));
   const isDue =
     reached.has(volumes) &&
     present('control').length >= Math.max(ENOUGH, planned('control').length) &&

@@ -28,7 +28,7 @@ function standing({ core }: Simulation, name: string) {
   return standingOf(
     manifest,
     id => cells.get(id) ?? [],
-    { lab: true, undecided: undecidedIn(core.book.plan!) },
+    { lab: true, undecided: undecidedIn(core.book.plan as Plan) },
     routeNamed(manifest, name),
   );
 }

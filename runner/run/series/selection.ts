@@ -1,7 +1,7 @@
 /** From what was asked for (steps, pages, chapters, parts) to cells in the book's order. Pure but for the cells' state. */
 
-import { ofLab, type Plan } from '../../../cluster/plan/plan.ts';
 import type { Step } from '../../book/manifest.ts';
+import { ofLab, type Plan } from '../../plan.ts';
 import type { Cells } from '../cells/derive.ts';
 import { latest } from '../cells/fold.ts';
 import { type Book, type CellRef, keyOf } from '../cells/subjects.ts';

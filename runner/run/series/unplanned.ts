@@ -1,10 +1,9 @@
 /** What a run can't do because the plan lacks a field. Ending without an error would tell a script that it's done. */
 import { KfsError } from '../../../base/errors.ts';
-import type { Plan } from '../../../cluster/plan/plan.ts';
-import { undecidedIn } from '../../../cluster/plan/safeguards.ts';
 import { MEANINGS } from '../../book/conditions.ts';
 import type { Condition, Route } from '../../book/manifest.ts';
 import { isNamed } from '../../book/named.ts';
+import type { Plan } from '../../plan.ts';
 import { type Book, unmetCondition } from '../cells/subjects.ts';
 
 /** Throws for a step, a page, or a chapter whose steps all need a field that the plan lacks. */
@@ -25,7 +24,7 @@ export function assertPlanned({ manifest, plan }: Book, names: string[]): void {
 
 /** Throws if the route promises backups or alerts, and the plan neither names a place for them nor says `none`. */
 export function assertDecided({ title, needs = [] }: Route, plan: Plan | null): void {
-  const missing = plan ? undecidedIn(plan).filter(name => needs.includes(name)) : [];
+  const missing = needs.filter(name => plan && !MEANINGS[name].isMet(plan) && !plan.declined?.includes(name));
   if (missing.length === 0) return;
   const fields = (suffix: string) => missing.map(name => `\`${name}${suffix}\``).join(' and ');
   throw new KfsError('usage', `the route “${title}” isn't finished, because the plan lacks ${fields('')}`, {

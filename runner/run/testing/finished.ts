@@ -1,5 +1,6 @@
 /** A reader who has come to the end of the book, and has kept its examples. */
 
+import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { JournalEvent } from '../../events.ts';
 import { statePaths } from '../../state.ts';
@@ -12,7 +13,7 @@ export function everythingDone(
   plan: Plan,
   seen: Record<string, string> = {},
 ): { seq: number; event: JournalEvent }[] {
-  const inputs = inputsOf(plan, statePaths('/nowhere'));
+  const inputs = inputsOf({ plan, rules: CLUSTER_RULES }, statePaths('/nowhere'));
   const events = book.cells().flatMap(({ step: id, subject }, at): JournalEvent[] => {
     const step = book.step(id)!;
     if (id === book.manifest.hooks.examples || step.asked || step.unless) return [];

@@ -1,5 +1,6 @@
 /** Many machines without one: a journal as if each had done its part of the book. */
 
+import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Manifest } from '../../book/manifest.ts';
 import type { CellStatus, Outcome } from '../../events.ts';
@@ -20,8 +21,8 @@ export function writeFleet(
   stateOf: (step: string, subject: string) => CellStatus,
 ): void {
   const journal = openJournal(paths);
-  const inputs = inputsOf(plan, paths);
-  const book = new Book(manifest, plan);
+  const inputs = inputsOf({ plan, rules: CLUSTER_RULES }, paths);
+  const book = new Book(manifest, plan, CLUSTER_RULES);
   let at = Date.now() - 3_600_000;
   try {
     for (const { step: id, subject } of book.cells()) {

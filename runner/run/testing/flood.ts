@@ -1,7 +1,9 @@
 /** Runs one step that writes as many MiB as the argument says, and prints how much memory that took at most. */
+
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import { statePaths } from '../../state.ts';
 import { createRunner } from '../engine.ts';
 import { testBook } from './book.ts';
@@ -10,7 +12,7 @@ const megabytes = Number(process.argv[2]);
 const dir = mkdtempSync(join(tmpdir(), 'kfs-flood-'));
 const text = `head -c ${megabytes}M /dev/zero | tr '\\0' x\n`;
 const manifest = testBook({ a: { 'show:flood': { text, timeoutMs: 600_000 } } });
-const runner = await createRunner({ manifest, plan: null, paths: statePaths(dir) });
+const runner = await createRunner({ rules: CLUSTER_RULES, manifest, plan: null, paths: statePaths(dir) });
 // A reader that is slower than the program, as a page is.
 runner.subscribe(event =>
   event.type === 'run.output' ? new Promise(resolve => setTimeout(resolve, 100)) : undefined,

@@ -1,18 +1,22 @@
 /** A runner in a directory of its own, over real supervisors, and what it announced. */
+
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
+import type { ClusterRunner } from '../../../cluster/plan/for-runner.ts';
+import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
+import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Manifest } from '../../book/manifest.ts';
 import type { RunEvent } from '../../events.ts';
 import { localMachine } from '../../machine/local.ts';
 import type { Machine } from '../../machine/machine.ts';
 import { type StatePaths, statePaths } from '../../state.ts';
 import { createRunner, type RunnerOptions } from '../engine.ts';
-import type { Runner, RunRequest, RunResult } from '../runner.ts';
+import type { RunRequest, RunResult } from '../runner.ts';
 
 export interface RunnerFixture {
-  runner: Runner;
+  runner: ClusterRunner;
   paths: StatePaths;
   events: RunEvent[];
   /** Runs a step of the runner's book as the page would. */
@@ -24,7 +28,7 @@ export interface RunnerFixture {
   ): Promise<Extract<RunEvent, { type: T }>>;
   status(step: string, subject?: string): string | undefined;
   /** Ends this runner and opens another one in the same directory. */
-  reopen(more?: Partial<RunnerOptions>): Promise<RunnerFixture>;
+  reopen(more?: Partial<RunnerOptions<Plan>>): Promise<RunnerFixture>;
 }
 
 /** A temporary state directory, removed after the test. */
@@ -49,11 +53,11 @@ export const sideMachine = (paths: StatePaths, name: string): Machine =>
 
 export async function openFixture(
   t: TestContext,
-  options: Partial<RunnerOptions> & { manifest: Manifest },
+  options: Partial<RunnerOptions<Plan>> & { manifest: Manifest },
 ): Promise<RunnerFixture> {
   const paths = options.paths ?? stateDir(t);
   const usual = (name: string) => (name === 'workstation' ? null : sideMachine(paths, name));
-  const runner = await createRunner({ plan: null, machines: usual, ...options, paths });
+  const runner = await createRunner({ rules: CLUSTER_RULES, plan: null, machines: usual, ...options, paths });
   closers.set(paths.root, [...(closers.get(paths.root) ?? []), () => runner.close()]);
   const events: RunEvent[] = [];
   const waiting = new Set<() => void>();
@@ -86,7 +90,7 @@ export async function openFixture(
   };
 }
 
-function requestFor(runner: Runner, step: string, subject: string): RunRequest {
+function requestFor(runner: ClusterRunner, step: string, subject: string): RunRequest {
   const digest = runner.manifest().steps.find(({ id }) => id === step)?.digest ?? '';
   return { step, subject, digest, mode: 'run', by: 'test' };
 }

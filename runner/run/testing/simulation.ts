@@ -1,5 +1,6 @@
 /** The real engine's ordering and refusals without machines: every step succeeds if its needs are proven. */
 
+import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Manifest } from '../../book/manifest.ts';
 import type { JournalEvent } from '../../events.ts';
@@ -22,7 +23,7 @@ const WELL = { capture: async () => ({ status: 0, output: '', timedOut: false })
 
 /** No build changes during a simulation, so the variables are computed once instead of after each event. */
 class FixedCore extends Core {
-  readonly #inputs = inputsOf(this.book.plan, this.paths);
+  readonly #inputs = inputsOf(this.book, this.paths);
 
   override cellsUnder(book: Book): Cells {
     if (book !== this.book) return super.cellsUnder(book);
@@ -45,6 +46,7 @@ export class Simulation {
       text: () => undefined,
     } as unknown as Core['journal'];
     this.core = new FixedCore({
+      rules: CLUSTER_RULES,
       manifest,
       plan,
       journal,

@@ -1,5 +1,6 @@
 /** Builds the events of a journal with short calls, and derives the cells from them. */
 
+import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Manifest, Step } from '../../book/manifest.ts';
 import type { Cell, JournalEvent, Outcome, RunMode } from '../../events.ts';
@@ -113,7 +114,7 @@ export class TestJournal {
     const history = new History(this.#events.map((event, index) => ({ seq: index + 1, event })));
     const inputs = (step: Step) => this.#inputs(step.id);
     const text = (digest: string) => this.#texts.get(digest);
-    return new Cells({ book: new Book(this.#manifest, this.#plan), history, inputs, text });
+    return new Cells({ book: new Book(this.#manifest, this.#plan, CLUSTER_RULES), history, inputs, text });
   }
 
   cell(step: string, subject = 'workstation'): Cell {

@@ -3,7 +3,9 @@
  * the supervisor tells it, to a file: what really happened, to hold the journal against.
  * Argument: the state directory. Writes a character once it begins and one an event.
  */
+
 import { writeSync } from 'node:fs';
+import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import { statePaths } from '../../state.ts';
 import { createRunner } from '../engine.ts';
 import { testBook } from './book.ts';
@@ -22,6 +24,7 @@ export const VICTIM_BOOK = testBook({
 
 if (import.meta.main) {
   const runner = await createRunner({
+    rules: CLUSTER_RULES,
     manifest: VICTIM_BOOK,
     plan: null,
     paths: statePaths(process.argv[2]!),

@@ -1,7 +1,9 @@
 /** The server over the real engine, with a small book and a site of two files, in a folder of its own. */
+
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Manifest } from '../../book/manifest.ts';
 import type { RunEvent } from '../../events.ts';
@@ -31,7 +33,7 @@ export async function serverFixture(manifest = BOOK, plan: Plan | null = null) {
   const folder = await mkdtemp(join(tmpdir(), 'kfs-server-'));
   const paths = statePaths(join(folder, 'state'));
   const machines = (name: string) => (name === 'workstation' ? null : sideMachine(paths, name));
-  const runner = await createRunner({ manifest, plan, paths, machines });
+  const runner = await createRunner({ rules: CLUSTER_RULES, manifest, plan, paths, machines });
   const events: RunEvent[] = [];
   runner.subscribe(event => void events.push(event));
   const server = await startServer({ runner, paths, site: await writeSite(folder), port: 0 });

@@ -1,7 +1,9 @@
 /** The real engine, journal, and hub on scripted machines, and all that can happen to them while pages are open. */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Ask, AskType, Question } from '../../protocol/messages.ts';
 import { createRunner } from '../../run/engine.ts';
@@ -39,6 +41,7 @@ export class World {
   async start(): Promise<void> {
     const machines = (name: string) => this.machines.get(name)!.machine;
     const runner = await createRunner({
+      rules: CLUSTER_RULES,
       manifest: this.#book,
       plan: this.#plan,
       paths: this.#paths,

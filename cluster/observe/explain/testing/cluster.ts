@@ -1,4 +1,5 @@
 /** A book of a few steps, a state directory with a real journal, and the root of the machine n1. */
+
 import { mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { TestContext } from 'node:test';
@@ -9,6 +10,7 @@ import type { Outcome } from '../../../../runner/events.ts';
 import { openJournal } from '../../../../runner/journal/journal.ts';
 import { inputsOf } from '../../../../runner/run/environment.ts';
 import { type StatePaths, statePaths } from '../../../../runner/state.ts';
+import { CLUSTER_RULES } from '../../../plan/for-runner.ts';
 import { loadPlan } from '../../../plan/load.ts';
 import { ONE } from '../../../plan/testing/plans.ts';
 import { explainMachine } from '../explain.ts';
@@ -55,7 +57,10 @@ export class TestCluster {
     for (const id of ids) {
       const step = this.#manifest.steps.find(one => one.id === id)!;
       const common = { at: Date.now() - 60_000, run: `run-${++this.#runs}` };
-      const inputs = inputsOf(loadPlan(this.paths.plan), this.paths)(step, 'n1');
+      const inputs = inputsOf({ plan: loadPlan(this.paths.plan), rules: CLUSTER_RULES }, this.paths)(
+        step,
+        'n1',
+      );
       const { kind, digest } = step;
       journal.keepText(digest, step);
       journal.append({

@@ -444,7 +444,7 @@ parts:
     title: Appendices
     numbered: false
     chapters:
-      - { slug: since-2015, title: What changed since 2015 }
+      - { slug: emergency, title: When the cluster is down }
       - { slug: dhcp, title: DHCP and DNS from the cluster }
       - { slug: files-and-ports, title: Files and ports }
       - { slug: times-and-sizes, title: Times and sizes }

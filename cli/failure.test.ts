@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { test } from 'node:test';
+import { createCli } from './create-cli.ts';
 import { failureOf } from './failure.ts';
-import { createCli } from './main.ts';
 
 const { filename, dirname } = import.meta;
 const failure = (work: Promise<unknown>, json = false) =>
@@ -32,7 +32,7 @@ test('a bug keeps its stack, and a program still gets JSON', () => {
 test('with --json, a wrong command line and the version are JSON', async () => {
   const run = async (...words: string[]) => {
     let printed = '';
-    const cli = await createCli('lint', true);
+    const cli = await createCli(['lint'], true);
     cli.configureOutput({
       writeOut: text => {
         printed += text;

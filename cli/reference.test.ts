@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { CHECKOUT } from '../runner/state.ts';
-import { createCli } from './main.ts';
+import { createCli } from './create-cli.ts';
 import { entriesOf } from './reference.ts';
 
 const entries = entriesOf(await createCli());

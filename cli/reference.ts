@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { Argument, Command, Option } from 'commander';
 import type { CommandEntry } from '../components/site/commands.ts';
 import { CHECKOUT, DEFAULT_STATE } from '../runner/state.ts';
-import { createCli } from './main.ts';
+import { createCli } from './create-cli.ts';
 
 /** A command, followed by all commands below it. */
 export function entriesOf(command: Command, above: string[] = []): CommandEntry[] {

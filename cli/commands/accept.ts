@@ -25,7 +25,6 @@ Examples:
 export function register(cli: Command): void {
   cli
     .command('accept')
-    .description('accept stale steps without running them')
     .argument('[what...]', 'steps, pages, chapters, or parts (at least one)')
     .option('--on <machine...>', 'only on these machines (or workstation)')
     .addHelpText('after', HELP)

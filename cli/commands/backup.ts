@@ -18,10 +18,7 @@ These commands use the scripts that the chapter Backups installs. For the
 backup of your keys, see kfs pki backup.`;
 
 export function register(cli: Command): void {
-  const backup = cli
-    .command('backup')
-    .description("list, start, and check the cluster's backups")
-    .addHelpText('after', HELP);
+  const backup = cli.command('backup').addHelpText('after', HELP);
   backup
     .command('list', { isDefault: true })
     .description('list the backups, the oldest first')

@@ -12,7 +12,6 @@ import { printVerdict } from '../terminal/verdict.ts';
 export function register(cli: Command): void {
   cli
     .command('bench')
-    .description('run the benchmarks (npm run bench)')
     .argument('[name...]', 'only benchmarks whose path contains one of these texts')
     .action(async (names: string[], _flags: object, command: Command) => {
       const files = benchmarks(names);

@@ -23,8 +23,6 @@ interface Flags {
 export function register(cli: Command): void {
   cli
     .command('build')
-    .summary('write the book as a static site or a PDF')
-    .description('write the book as a static site, which any file server can serve, or as a PDF')
     .option('--base <path>', 'path under which the site will be served, for example /book/', sitePath, '/')
     .addOption(
       new Option('--site <url>', "the site's full address, whose path replaces --base")

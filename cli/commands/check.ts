@@ -19,7 +19,6 @@ The exit code is 0 if all checks passed, and 1 otherwise.`;
 export function register(cli: Command): void {
   cli
     .command('check')
-    .description('run the checks of finished steps again, and show what has changed')
     .argument('[what...]', 'steps, pages, chapters, or parts (default: the whole book)')
     .option('--all', 'also check steps that were never done')
     .addHelpText('after', HELP)

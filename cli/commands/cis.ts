@@ -20,7 +20,6 @@ The exit code is 0 if all results are as in the appendix, and 1 otherwise.
 export function register(cli: Command): void {
   cli
     .command('cis')
-    .description('run the CIS Kubernetes Benchmark on your cluster')
     .argument('[control...]', 'controls or sections (default: all controls)')
     .option('--verbose', 'also show the output of controls that are met')
     .addHelpText('after', HELP)

@@ -18,7 +18,7 @@ import { exitCodeOfRound, showSeries } from '../terminal/series.ts';
 import { table } from '../terminal/table.ts';
 
 export function register(cli: Command): void {
-  const parent = cli.command('exercise').description("break the lab's cluster, and repair it yourself");
+  const parent = cli.command('exercise');
   parent
     .command('list', { isDefault: true })
     .description('show the exercises, and which you have solved')

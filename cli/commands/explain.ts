@@ -39,7 +39,6 @@ and 1 otherwise.
 export function register(cli: Command): void {
   cli
     .command('explain')
-    .description('say why a file, port, unit, or process is on a machine')
     .argument('<machine>', 'a machine of the plan')
     .argument('[what]', 'a path, :PORT, a unit, or a process (default: everything that has no reason)')
     .option('--record <file>', 'also write a recording for the page Machine')

@@ -31,7 +31,6 @@ is renamed to MACHINE.sh.outdated.
 export function register(cli: Command): void {
   cli
     .command('export')
-    .description('write a chapter as scripts, one for each machine, that work without the runner')
     .argument('[chapter]', 'a chapter, such as one-machine/etcd (default: all chapters)')
     .option('--out <dir>', 'directory for the scripts (default: export in the state directory)')
     .addHelpText('after', HELP)

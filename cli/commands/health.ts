@@ -36,7 +36,6 @@ interface Flags {
 export function register(cli: Command): void {
   cli
     .command('health')
-    .description('show whether the cluster is healthy, and what to do if not')
     .option('--verbose', 'also show versions, pods, and every test of kfs-status')
     .option('--watch', 'keep running until Ctrl-C, and print each change (with --json, one per line)')
     .option('--record <file>', 'like --watch, and write a recording that the page Cluster can play')

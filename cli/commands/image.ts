@@ -20,9 +20,7 @@ import { progressLine } from '../terminal/progress.ts';
 import { printResult } from '../terminal/result.ts';
 
 export function register(cli: Command): void {
-  const image = cli
-    .command('image')
-    .description("build the machines' operating system, and the USB stick that installs it");
+  const image = cli.command('image');
   image
     .command('build')
     .description("build the image if it isn't built yet, and put it into the mirror")

@@ -45,7 +45,6 @@ const OF_A_GRANT = ['expires', 'cpu', 'memory', 'storage'] as const;
 export function register(cli: Command): void {
   cli
     .command('kubeconfig')
-    .description('write a kubeconfig for kubectl, Helm, and k9s: your own, or one for somebody else')
     .argument('[file]', 'where to write it (default: in the state directory)')
     .option('--for <person>', 'give this person access to one namespace')
     .option('-n, --namespace <name>', "that namespace. It's created if it doesn't exist")

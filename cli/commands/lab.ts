@@ -14,7 +14,7 @@ import { registerSaves } from './lab/saves.ts';
 import { registerServers } from './lab/servers.ts';
 
 export function register(cli: Command): void {
-  const lab = cli.command('lab').description('run virtual machines, to follow the book without hardware');
+  const lab = cli.command('lab');
   registerLifecycle(lab);
   registerMachines(lab);
   registerSaves(lab);

@@ -34,7 +34,6 @@ Exit codes:
 export function register(cli: Command): void {
   cli
     .command('lint')
-    .description('check the text of the book for mistakes')
     .addHelpText('after', HELP)
     .action(async (_flags: unknown, command: Command) => lint(globals(command)));
 }

@@ -28,7 +28,7 @@ A running cluster still uses the old certificates. To replace them:
 `;
 
 export function register(cli: Command): void {
-  const pki = cli.command('pki').description('create, renew, back up, and restore keys and certificates');
+  const pki = cli.command('pki');
   registerMaking(pki);
   registerShowing(pki);
   registerSaving(pki);

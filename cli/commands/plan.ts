@@ -31,10 +31,7 @@ place where you describe your cluster.
   kfs plan variables         explain all variables`;
 
 export function register(cli: Command): void {
-  const plan = cli
-    .command('plan')
-    .description('create, check, and show the plan, which describes your cluster')
-    .addHelpText('after', EXAMPLES);
+  const plan = cli.command('plan').addHelpText('after', EXAMPLES);
   registerInit(plan);
   registerAdd(plan);
   registerRemove(plan);

@@ -39,9 +39,7 @@ The slow suites of kfs test also write figures, such as the time until a new
 machine is ready. Accept their files in the same way.`;
 
 export function register(cli: Command): void {
-  const record = cli
-    .command('record')
-    .description('manage the recorded run, which the pages show with each step');
+  const record = cli.command('record');
   record
     .command('write')
     .description("write a record of each step's latest run, from the journal")

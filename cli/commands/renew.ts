@@ -9,7 +9,6 @@ one machine, the API is down for a few seconds, and the pods keep running.`;
 
 export function register(cli: Command): void {
   withProcedureOptions(cli.command('renew'))
-    .description("renew the cluster's certificates, and restart the services that use them")
     .addHelpText('after', HELP)
     .action((flags: ProcedureFlags, command: Command) =>
       runCommand(globals(command), flags, {

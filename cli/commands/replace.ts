@@ -13,7 +13,7 @@ data disk of that machine that Ceph doesn't know, and leaves the others alone.
   kfs replace disk n2 --destroy n2`;
 
 export function register(cli: Command): void {
-  const replace = cli.command('replace').description('replace a broken disk or a stolen login key');
+  const replace = cli.command('replace');
   withProcedureOptions(replace.command('disk'))
     .description("give a machine's new data disk to Ceph, in place of a failed one")
     .argument('<machine>')

@@ -32,10 +32,7 @@ interface Flags {
 }
 
 export function register(cli: Command): void {
-  const restore = cli
-    .command('restore')
-    .description('restore a file, a PVC, a database, a namespace, etcd, or the whole cluster')
-    .addHelpText('after', HELP);
+  const restore = cli.command('restore').addHelpText('after', HELP);
   restore
     .command('file')
     .description('copy a file from a PVC to this computer, or a directory as a tar archive')

@@ -14,7 +14,6 @@ Nothing that you have done is lost.`;
 export function register(cli: Command): void {
   cli
     .command('route')
-    .description('list the routes through the book, or choose one')
     .argument('[name]', 'the route to follow from now on')
     .addHelpText('after', HELP)
     .action(async (name: string | undefined, _flags: object, command: Command) => {

@@ -70,7 +70,6 @@ step continues. To end the step, use kfs stop.`;
 export function register(cli: Command): void {
   cli
     .command('run')
-    .description('run steps, chapters, or the whole book without a browser')
     .argument('[what...]', 'steps, pages, chapters, or parts (default: your route, or the whole book)')
     .option('--from <name>', 'start with this step or chapter')
     .option('--to <name>', 'end after this step or chapter')

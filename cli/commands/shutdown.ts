@@ -13,10 +13,7 @@ The pods stop first, then the volumes are unmounted, and Ceph stops last. Once
 started, the machines finish by themselves. Power them on again in any order.`;
 
 export function register(cli: Command): void {
-  withProcedureOptions(cli.command('shutdown'))
-    .description('shut the whole cluster down gracefully')
-    .addHelpText('after', HELP)
-    .action(shutdown);
+  withProcedureOptions(cli.command('shutdown')).addHelpText('after', HELP).action(shutdown);
 }
 
 function shutdown(flags: ProcedureFlags, command: Command): Promise<void> {

@@ -6,7 +6,6 @@ import { type StartOptions, USUAL_PORT } from './start/options.ts';
 export function register(cli: Command): void {
   cli
     .command('start')
-    .summary('serve the book with its runner')
     .description(
       'Serve the book on this computer only. Each step has a button that runs it.\n\n' +
         'The printed URL contains a token, which changes with each start. Without the\n' +

@@ -39,7 +39,6 @@ const STATES = `States:
 export function register(cli: Command): void {
   cli
     .command('status')
-    .description('show the state of each step on each machine, and the next step')
     .argument('[what...]', 'steps, pages, chapters, or parts (default: your route, or the whole book)')
     .option('--reasons', 'print a line for each step and machine, with the reason for the state')
     .addOption(

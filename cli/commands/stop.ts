@@ -57,7 +57,6 @@ interface Stopped extends Omit<LeftRun, 'onHost' | 'page' | 'chapter'> {
 export function register(cli: Command): void {
   cli
     .command('stop')
-    .description('stop steps that are still running after you left `kfs run`')
     .argument('[what...]', 'steps, pages, chapters, or parts (default: all running steps)')
     .option('--on <machine>', 'only on this machine (or workstation), repeatable', collect)
     .option('--force', 'kill the steps at once, without time to clean up')

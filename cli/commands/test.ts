@@ -17,7 +17,6 @@ A test that can't run or doesn't end has failed, and the summary says why.`;
 export function register(cli: Command): void {
   cli
     .command('test')
-    .description("run the project's own tests (npm test)")
     .argument('[suite...]', 'suites to run (default: the quick ones)')
     .addOption(
       new Option('--scope <scope...>', 'run the suites of these scopes').choices(['quick', 'lab', 'book']),

@@ -43,7 +43,6 @@ export function register(cli: Command): void {
   );
   cli
     .command('trace')
-    .description('show how one kubectl apply travels through the cluster')
     .option('--verbose', 'also explain each event, and show the whole lines')
     .option(
       '--timeout <time>',

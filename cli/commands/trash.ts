@@ -13,10 +13,7 @@ Everything stays for seven days, unless Ceph runs short of space. To bring it
 back, see kfs restore namespace and kfs restore claim.`;
 
 export function register(cli: Command): void {
-  const trash = cli
-    .command('trash')
-    .description('list and erase deleted volumes and namespaces')
-    .addHelpText('after', HELP);
+  const trash = cli.command('trash').addHelpText('after', HELP);
   trash
     .command('list', { isDefault: true })
     .description('list them, the oldest first')

@@ -20,7 +20,6 @@ interruption, run the same command again.
 
 export function register(cli: Command): void {
   withProcedureOptions(cli.command('upgrade'))
-    .description("upgrade the cluster's components or the operating system, or roll back")
     .option('--back', 'roll back to the previous versions, or the previous root')
     .option('--os', 'upgrade the operating system instead of the components')
     .option('--on <machine...>', 'with --os: only these machines')

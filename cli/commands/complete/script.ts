@@ -1,5 +1,5 @@
 /** The library's completion scripts, adapted to shells that have loaded nothing else. */
-import type tab from '@bomb.sh/tab/commander';
+import { script as printScript } from '@bomb.sh/tab';
 
 /** The library calls a function of the package bash-completion, which joins the words that bash splits at = and :. */
 const BASH_WORDS = `if declare -F _get_comp_words_by_ref >/dev/null; then
@@ -12,8 +12,8 @@ const BASH_WORDS = `if declare -F _get_comp_words_by_ref >/dev/null; then
 
 const ZSH_INIT = '(( $+functions[compdef] )) || { autoload -Uz compinit && compinit; }\n';
 
-export function completionScript(completion: ReturnType<typeof tab>, program: string, shell: string): string {
-  const script = logged(() => completion.setup('kfs', program, shell));
+export function completionScript(program: string, shell: string): string {
+  const script = logged(() => printScript(shell, 'kfs', program));
   if (shell === 'zsh') return script.replace(/^(?=compdef )/m, () => ZSH_INIT);
   if (shell !== 'bash') return script;
   // Read-only variables would cause errors when ~/.bashrc is loaded a second time.

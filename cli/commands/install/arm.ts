@@ -15,9 +15,7 @@ import { printStatus } from './status.ts';
 
 /** Returns the command, for what belongs to it and needs the book. */
 export function register(cli: Command, context: Context): Command {
-  const install = cli
-    .command('install')
-    .description('install machines over the network, each only once after you arm it');
+  const install = cli.command('install');
   registerArming(install, context);
   registerWelcome(install, context);
   registerStatus(install, context);

@@ -1,24 +1,22 @@
 /** `kfs mirror serve|verify|index|list`. */
 import type { Command } from 'commander';
-import { KfsError } from '../../../base/errors.ts';
-import { onInterrupt } from '../../../base/interrupt.ts';
-import { planOrNull } from '../../../cluster/operate/open.ts';
-import { servedFrom } from '../../../cluster/plan/served.ts';
-import { loadComponents } from '../../../software/component.ts';
-import { imagesWithFormer } from '../../../software/former.ts';
-import { indexMirror } from '../../../software/mirror.ts';
-import { listMirror, verifyMirror } from '../../../software/mirror-contents.ts';
-import { curesFor } from '../../../software/mirror-cures.ts';
-import { serveMirror } from '../../../software/serve.ts';
-import { type Globals, globals } from '../../context.ts';
-import { interruptible } from '../../terminal/interruptible.ts';
-import { progressLine } from '../../terminal/progress.ts';
-import { printResult } from '../../terminal/result.ts';
+import { KfsError } from '../../base/errors.ts';
+import { onInterrupt } from '../../base/interrupt.ts';
+import { planOrNull } from '../../cluster/operate/open.ts';
+import { servedFrom } from '../../cluster/plan/served.ts';
+import { loadComponents } from '../../software/component.ts';
+import { imagesWithFormer } from '../../software/former.ts';
+import { indexMirror } from '../../software/mirror.ts';
+import { listMirror, verifyMirror } from '../../software/mirror-contents.ts';
+import { curesFor } from '../../software/mirror-cures.ts';
+import { serveMirror } from '../../software/serve.ts';
+import { type Globals, globals } from '../context.ts';
+import { interruptible } from '../terminal/interruptible.ts';
+import { progressLine } from '../terminal/progress.ts';
+import { printResult } from '../terminal/result.ts';
 
-export function registerMirror(cli: Command): void {
-  const mirror = cli
-    .command('mirror')
-    .description('manage the mirror, a directory from which the machines fetch software');
+export function register(cli: Command): void {
+  const mirror = cli.command('mirror');
   mirror
     .command('serve')
     .description('serve the mirror over HTTP until you press Ctrl-C')

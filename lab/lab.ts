@@ -12,7 +12,7 @@ import { type About, CheckpointStore, type StateParts } from './checkpoints/stat
 import { ensureDisks, needLabSpace, refuseOtherSizes, wipeDisks } from './disks.ts';
 import { type Engine, engineOf, ensureFirmware } from './engine.ts';
 import { resumeForwards } from './forwards.ts';
-import { type Action, ask, type LabStatus } from './keeper/protocol.ts';
+import { type Action, ask, KEEPER_VERSION, type LabStatus } from './keeper/protocol.ts';
 import { keeperPid, reloadFirewall, startKeeper, stopKeeper } from './launch.ts';
 import { readBootFile } from './machine/boot.ts';
 import { refuseNoStick } from './machine/stick.ts';
@@ -82,9 +82,9 @@ export class Lab {
       refuseOtherSizes(this.paths, plan, before, given);
       checkPlan(plan, settings.backend);
       const spec: Spec = { plan, settings };
-      const running = await this.status();
+      const running = await this.currentStatus();
       const closed = options.closed ?? existsSync(this.paths.closed);
-      if (running.up && closed !== Boolean(running.closed))
+      if (running.up && closed !== running.closed)
         this.refuseWhileOn(running, `${closed ? 'closing' : 'opening'} the lab`);
       else if (running.up) {
         const updated = await this.update(running, spec, options);
@@ -164,13 +164,13 @@ export class Lab {
 
   /** Pulls a machine's network cable out, or plugs it in. A `blocked` port has a carrier, but forwards nothing. */
   async cable(name: string, plugged: boolean, blocked = false): Promise<void> {
-    const status = await ask(this.paths.socket, { type: 'cable', name, plugged, blocked });
-    if (blocked && !status?.machines.find(machine => machine.name === name)?.blocked) throw olderKeeper();
+    await this.currentStatus();
+    await ask(this.paths.socket, { type: 'cable', name, plugged, blocked });
   }
 
   async router(on: boolean): Promise<void> {
-    const status = await ask(this.paths.socket, { type: 'router', on });
-    if (!on && !status?.routerOff) throw olderKeeper();
+    await this.currentStatus();
+    await ask(this.paths.socket, { type: 'router', on });
   }
 
   /**
@@ -223,6 +223,15 @@ export class Lab {
   async status(): Promise<LabStatus | { up: false }> {
     if (!(await keeperPid(this.paths))) return { up: false };
     return (await ask(this.paths.socket, { type: 'status' }).catch(() => undefined)) ?? { up: false };
+  }
+
+  /** Refuses a keeper of another version. */
+  private async currentStatus(): Promise<LabStatus | { up: false }> {
+    const status = await this.status();
+    if (!status.up || status.keeperVersion === KEEPER_VERSION) return status;
+    throw new KfsError('lab-failed', 'another edition of kfs started this lab', {
+      next: 'restart the lab: kfs lab down && kfs lab up',
+    });
   }
 
   /** To switch on is refused while disks are being saved or restored. */
@@ -357,7 +366,7 @@ export class Lab {
     settle: (folder: string) => Promise<void> = async () => {},
   ): Promise<void> {
     await this.withDisks(async () => {
-      const status = await this.status();
+      const status = await this.currentStatus();
       const on = status.up ? status.machines.filter(({ power }) => power !== 'off') : [];
       for (const machine of on) await this.power(machine.name, 'cut');
       await restoreCheckpoint(this.paths, states, name, dirname(this.paths.root), present, settle);
@@ -414,12 +423,3 @@ function withOthers(plan: LabPlan, other: LabPlan): LabPlan {
 
 /** True when a lab was brought up in this folder before. */
 export const labExists = (dir: string): boolean => existsSync(labPaths(dir).spec);
-
-const olderKeeper = (): KfsError =>
-  new KfsError(
-    'lab-failed',
-    "this lab was started by an earlier edition, which doesn't support this command",
-    {
-      next: 'start the lab again: kfs lab down && kfs lab up',
-    },
-  );

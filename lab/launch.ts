@@ -80,7 +80,7 @@ export async function startKeeper(paths: LabPaths, launch: Launch): Promise<void
   await recordIdentity(paths);
 }
 
-/** Loads the rules from outside, so that they also take effect in a lab whose keeper is of an older version. */
+/** Gives a running lab the rules of a changed plan. */
 export async function reloadFirewall(keeper: string, plan: LabPlan): Promise<void> {
   const [program, ...words] = insideLabArgv(keeper, [findProgram('nft') ?? 'nft', '-f', '-']);
   const { failed, stderr } = await execa(program!, words, { input: firewallRules(plan), reject: false });

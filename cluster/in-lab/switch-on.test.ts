@@ -1,12 +1,14 @@
 import assert from 'node:assert/strict';
-import { mkdtempDisposableSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { test } from 'node:test';
+import type { Lab } from '../../lab/lab.ts';
+import { labPaths, machinePaths } from '../../lab/paths.ts';
 import { closedLab, noLab, planOf } from '../../lab/testing/support.ts';
 import { statePaths } from '../../runner/state.ts';
 import { Armings } from '../install/arming.ts';
-import { switchOn } from './switch-on.ts';
+import { switchOn, switchOnInstalled } from './switch-on.ts';
 
 test('a blank machine asks the network again as long as it is armed', { skip: noLab }, async () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-on-'));
@@ -29,4 +31,33 @@ test('a blank machine asks the network again as long as it is armed', { skip: no
     /nothing to boot/,
   );
   assert.deepEqual(said, ['n1 is armed, and waits for an answer from kfs install serve --boot']);
+});
+
+test('installed machines are switched on, but only if the whole cluster is off', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-on-'));
+  const paths = labPaths(folder.path);
+  const disks = { installed: 'a partition table', blank: '\0\0', installing: 'a partition table' };
+  for (const [name, contents] of Object.entries(disks)) {
+    const disk = machinePaths(paths, name).disk(0);
+    mkdirSync(dirname(disk), { recursive: true });
+    writeFileSync(disk, contents);
+  }
+  const pressed = async (blank: 'on' | 'off') => {
+    const calls: string[] = [];
+    const machines = [
+      { name: 'installed', power: 'off' },
+      { name: 'blank', power: blank },
+      { name: 'installing', power: 'off', stick: 'stick.img' },
+    ];
+    const lab = {
+      paths,
+      status: async () => ({ up: true, machines }),
+      power: async (name: string, action: string) => void calls.push(`${name} ${action}`),
+      waitForSsh: async (name: string) => void calls.push(`${name} responds`),
+    };
+    await switchOnInstalled(lab as unknown as Lab, () => {});
+    return calls;
+  };
+  assert.deepEqual(await pressed('off'), ['installed on', 'installed responds']);
+  assert.deepEqual(await pressed('on'), []);
 });

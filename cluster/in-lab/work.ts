@@ -17,8 +17,10 @@ import { publishers } from '../../software/published/address.ts';
 import { loadPlanIfAny } from '../plan/load.ts';
 import type { Plan } from '../plan/plan.ts';
 import { assertNotReal } from '../state/machines.ts';
+import { trustRestartedPebble } from './acme.ts';
 import type { Stage } from './meter.ts';
 import type { LabOutcome, LabTry, LabWork } from './preparer.ts';
+import { switchOnInstalled } from './switch-on.ts';
 
 const STAGES: Stage[] = [
   { phase: 'host', what: 'checking this computer', expected: 2 },
@@ -68,6 +70,8 @@ async function again(paths: StatePaths, attempt: LabTry): Promise<LabOutcome> {
   if (lacking) return lacking;
   attempt.begin('network');
   await bringUp(lab, paths.plan, paths, attempt);
+  await trustRestartedPebble(paths);
+  await switchOnInstalled(lab, attempt.report, attempt.signal);
   return ready(lab, plan);
 }
 
@@ -133,6 +137,6 @@ async function ready(lab: Lab, { machines }: { machines: { name: string }[] }): 
   const empty = await isBlank(machinePaths(lab.paths, first).disk(0));
   const how = empty
     ? 'The chapter "The operating system" installs the machine and switches it on. To try a machine at once: kfs --state DIR lab up --image test'
-    : `To switch it on yourself: kfs lab power ${first} on`;
+    : 'To see whether the cluster is healthy: kfs health';
   return { ready: `${which}. ${how}` };
 }

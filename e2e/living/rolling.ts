@@ -76,7 +76,7 @@ async function renewExpired(cluster: TestCluster): Promise<string[]> {
   await cluster.kfs('shutdown');
   for (const name of names) await lab.waitForOff(name, PATIENCE_MS);
   await cluster.kfs('lab', 'down');
-  await cluster.kfs('lab', 'up', '--later', '400');
+  await cluster.kfs('lab', 'up', '--no-power', '--later', '400');
   await Promise.all(names.map(name => powerOn(lab, paths.sshConfig, name)));
   const refused = await cluster.lab.root('kfs-etcdctl endpoint health 2>&1 || true');
   await cluster.steps('renew');

@@ -29,7 +29,7 @@ import { labPaths } from '../paths.ts';
 import { readLaunch } from '../schemas.ts';
 import type { LabMachine } from '../spec.ts';
 import { RunningMachine } from './machine.ts';
-import type { Answer, LabStatus, Request } from './protocol.ts';
+import { type Answer, KEEPER_VERSION, type LabStatus, type Request } from './protocol.ts';
 import { refusal, requestServer } from './server.ts';
 
 const paths = labPaths(process.argv[2]!, process.argv[3]!);
@@ -147,6 +147,7 @@ function labStatus(): LabStatus {
   const { backend } = settings;
   return {
     up: true,
+    keeperVersion: KEEPER_VERSION,
     backend,
     engine,
     ...wayOut(launch.uplink, paths),

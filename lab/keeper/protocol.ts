@@ -6,6 +6,12 @@ import type { UmlKernel } from '../machine/uml.ts';
 import type { Uplink } from '../network/uplink.ts';
 import type { Firmware, LabMachine, LabPlan, LabSettings } from '../spec.ts';
 
+/**
+ * A keeper outlives an update of the checkout. Raise this when a request or an answer changes. `status`, `power`, and
+ * `down` stay as they are, because they restart the lab.
+ */
+export const KEEPER_VERSION = 1;
+
 export const ACTIONS = ['on', 'off', 'cut', 'reset', 'freeze', 'thaw'] as const;
 export type Action = (typeof ACTIONS)[number];
 
@@ -61,6 +67,7 @@ export interface MachineStatus {
 
 export interface LabStatus {
   up: true;
+  keeperVersion: number;
   backend: LabSettings['backend'];
   /** KVM, TCG or the kernel's release. */
   engine: string;
@@ -68,8 +75,8 @@ export interface LabStatus {
   uplink: Uplink['kind'];
   /** Why there is no way out. */
   noWayOut?: string;
-  /** Started with `--closed`. The keeper of an older version doesn't say. */
-  closed?: boolean;
+  /** Started with `--closed`. */
+  closed: boolean;
   routerOff?: true;
   network: LabPlan['network'];
   machines: MachineStatus[];

@@ -1,6 +1,6 @@
 /** The real keeper, router, and uplink, without machines. The file starts itself again in an empty network namespace. */
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
@@ -102,13 +102,8 @@ if (process.argv[2] !== 'isolated') {
     await assert.rejects(inside(`echo >/dev/udp/fd00::7/${PORT}`), /not permitted/);
   });
 
-  test("a running lab of an older version takes the plan's ranges and new machines", async () => {
+  test("a running lab takes the plan's ranges and new machines", async () => {
     const keeper = await lab.insidePid();
-    const spec = JSON.parse(readFileSync(lab.paths.spec, 'utf8'));
-    delete spec.plan.clusterRanges;
-    writeFileSync(lab.paths.spec, JSON.stringify(spec));
-    await inside('nft delete table inet kfs_egress');
-    assert.deepEqual(await passing(senders.machine, ['10.96.0.1']), ['10.96.0.1']);
     await up(1, RANGES, false);
     for (const sender of Object.values(senders))
       assert.deepEqual(await passing(sender, [...NOT_PUBLIC, POD, SERVICE]), []);

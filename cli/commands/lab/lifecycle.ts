@@ -5,6 +5,7 @@ import { dirname, relative } from 'node:path';
 import { type Command, Option } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
 import { trustRestartedPebble } from '../../../cluster/in-lab/acme.ts';
+import { switchOnInstalled } from '../../../cluster/in-lab/switch-on.ts';
 import { createPlan } from '../../../cluster/plan/edit.ts';
 import { assertNotReal } from '../../../cluster/state/machines.ts';
 import { ensureTestImage } from '../../../lab/image/test-image.ts';
@@ -43,7 +44,7 @@ interface UpFlags extends Quirks {
 export function registerLifecycle(lab: Command): void {
   const command = lab
     .command('up')
-    .description('start the network and the machines')
+    .description('start the network, and switch on the machines that are installed')
     .option('--machines <n>', 'number of machines, if there is no plan yet', whole(1, 60))
     .addOption(
       new Option('--models <name...>', 'one emulated computer of each model, if there is no plan yet')
@@ -136,7 +137,10 @@ async function up({ paths, json }: Globals, flags: UpFlags): Promise<void> {
     report,
   });
   await trustRestartedPebble(paths);
-  if (power) await powerOnReady(lab, status, report);
+  if (power) {
+    await powerOnReady(lab, status, report);
+    await switchOnInstalled(lab, report);
+  }
   printStatus(await lab.status(), json);
 }
 

@@ -62,10 +62,13 @@ function visitScript(script: Script, context: Context): void {
 }
 
 /** Whether it may end its script or function early, and without a failure. */
-function mayLeave({ words, body, subshell }: Command): boolean {
+function mayLeave({ words, body, kind }: Command): boolean {
   if (!body) return /^(exit|return)( 0)?$/.test(words.map(({ value }) => value).join(' '));
-  const isFunction = words.length === 1;
-  return !subshell && !isFunction && body.pipelines.some(({ commands }) => commands.some(mayLeave));
+  return (
+    kind !== 'subshell' &&
+    kind !== 'function' &&
+    body.pipelines.some(({ commands }) => commands.some(mayLeave))
+  );
 }
 
 /** Returns what the command prints, if that's known. */
@@ -102,15 +105,15 @@ function inputOf({ redirects }: Command, context: Context): Input | undefined {
   return { text: operator === '<<<' ? `${value}\n` : value };
 }
 
-function visitBody({ at, words }: Command, body: Script, context: Context): void {
-  const [name, , ...values] = words;
-  if (name && context.text.startsWith('for ', at))
+function visitBody({ kind, words }: Command, body: Script, context: Context): void {
+  const [name, ...values] = words;
+  if (name && kind === 'for')
     for (const value of values.flatMap(word => expandWord(word.raw, context))) {
       context.variables[name.value] = value;
       visitScript(body, { ...context, always: context.always && !/\b(break|continue)\b/.test(context.text) });
     }
-  else if (name && words.length === 1) context.functions.set(name.value, { body, text: context.text });
-  else visitScript(body, { ...context, always: context.always && /[{(]/.test(context.text[at] ?? '') });
+  else if (name && kind === 'function') context.functions.set(name.value, { body, text: context.text });
+  else visitScript(body, { ...context, always: context.always && kind !== 'conditional' });
 }
 
 const asWord = (value: string): Word => ({ at: 0, raw: value, value, substitutions: [], literals: [] });

@@ -39,7 +39,7 @@ function* inThisShell(
   for (const pipeline of script.pipelines)
     for (const command of pipeline.commands) {
       yield { command, inFunction };
-      const isFunction = command.body !== undefined && command.words.length === 1;
-      if (command.body && !command.subshell) yield* inThisShell(command.body, inFunction || isFunction);
+      const { body, kind } = command;
+      if (body && kind !== 'subshell') yield* inThisShell(body, inFunction || kind === 'function');
     }
 }

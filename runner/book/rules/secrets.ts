@@ -144,6 +144,7 @@ const BUILTINS = [
   'test',
   '[',
   '[[',
+  '((',
   'read',
   'export',
   'local',

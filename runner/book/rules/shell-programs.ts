@@ -16,7 +16,10 @@ export const SHELLCHECK_MISSING = `shellcheck isn't installed, so its checks wer
 /** `shellcheck`: the program to call; tests name another. */
 export async function shellPrograms(texts: readonly StepText[], shellcheck = 'shellcheck'): Promise<Linted> {
   if (texts.length === 0) return { findings: [] };
-  const syntax = await bashSyntax(texts);
+  const syntax = [
+    ...texts.filter(({ script }) => script.isTooDeep).map(tooDeep),
+    ...(await bashSyntax(texts.filter(({ script }) => !script.isTooDeep))),
+  ];
   const sound = texts.filter(text => !syntax.some(one => one.text === text));
   const sources = sound.flatMap(text => [
     wholeText(text),
@@ -31,6 +34,17 @@ const wholeText = (text: StepText): Source => ({
   text: HEADER + text.text,
   name: `the ${text.isCheck ? 'check' : 'text'} of \`${text.step.id}\``,
   placeOf: (line, column) => text.atLine(line - 2, column - 1),
+});
+
+const tooDeep = (text: StepText): { text: StepText; finding: Finding } => ({
+  text,
+  finding: {
+    place: text.at(0),
+    rule: 'shell-syntax',
+    what: `${wholeText(text).name} is nested too deeply`,
+    why: "lint and `kfs explain` can't read it",
+    mend: 'split it into simpler commands',
+  },
 });
 
 const SYNTAX_LOOP = 'for f in "$@"; do LC_ALL=C bash -n "$f"; done; true';

@@ -12,7 +12,7 @@ function sketch(script: Script): string {
       ...command.words.map(word => `<${word.value}>`),
       ...command.redirects.map(({ fd, operator, target }) => `${fd}${operator}${target.value}`),
     ];
-    const body = command.body ? [`${command.subshell ? '(' : '{'} ${sketch(command.body)} }`] : [];
+    const body = command.body ? [`${command.kind === 'subshell' ? '(' : '{'} ${sketch(command.body)} }`] : [];
     return [...words, ...body].join(' ');
   }
 }
@@ -21,7 +21,7 @@ const cases: [string, string, string][] = [
   [
     'quotes and backslashes are taken away',
     `echo 'a b' "c $X" d\\ e $'f\\n'`,
-    '<echo> <a b> <c $X> <d e> <f\\n>',
+    '<echo> <a b> <c $X> <d e> <f\n>',
   ],
   [
     'pipelines end at newline, ; and && but not at a newline after |',
@@ -35,11 +35,15 @@ const cases: [string, string, string][] = [
   [
     'if, for, while and groups hold their commands',
     'if a; then b; else c; fi >x\nfor i in 1 2; do d; done | e\n{ f; } && (g)',
-    ' 1>x { <a>; <b>; <c> }; <i> <in> <1> <2> { <d> } | <e>; { <f> }; ( <g> }',
+    ' 1>x { <a>; <b>; <c> }; <i> <1> <2> { <d> } | <e>; { <f> }; ( <g> }',
   ],
-  ['case', 'case $x in\n  a|b) c ;;\n  *) d\nesac\ne', '<$x> <in> { <c>; <d> }; <e>'],
+  ['case', 'case $x in\n  a|b) c ;;\n  *) d\nesac\ne', '<$x> { <c>; <d> }; <e>'],
   ['functions', 'f() {\n  a\n}\nf', '<f> { { <a> } }; <f>'],
-  ['[[ ]] and (( )) hold no redirections', '[[ a < b && c > d ]] && e\n(( 1 > 0 )) || f', '<[[>; <e>; ; <f>'],
+  [
+    '[[ ]] and (( )) hold no redirections',
+    '[[ a < b && c > d ]] && e\n(( 1 > 0 )) || f',
+    '<[[>; <e>; <((>; <f>',
+  ],
   ['negation and time are stepped over', '! a | b\ntime c', '<a> | <b>; <c>'],
 ];
 for (const [title, text, expected] of cases)
@@ -61,37 +65,17 @@ test('a here-document is no command, and its substitutions are', () => {
 
 test('substitutions nest and keep their offsets', () => {
   // biome-ignore lint/suspicious/noTemplateCurlyInString: it is shell
-  const text = 'a "$(b "$(c <(d))")" `e` ${X:-$(f)}\n';
+  const text = 'a "$(b "$(c <(d))")" `e` ${X:-$(f)} $(( $(g) ))\n';
   const commands = [...commandsOf(parseShell(text))].map(one => [text[one.at], one.words[0]?.value]);
   assert.deepEqual(
     commands,
-    ['a', 'b', 'c', 'd', 'e', 'f'].map(name => [name, name]),
+    ['a', 'b', 'c', 'd', 'e', 'f', 'g'].map(name => [name, name]),
   );
 });
 
 test('a text that bash refuses still comes to an end', () => {
-  for (const text of [
-    '"',
-    "'",
-    '$(',
-    '${',
-    '(',
-    'case',
-    'case x in',
-    'case x in a',
-    'if',
-    '{',
-    '<<',
-    'a <<E',
-    '))',
-    ';;',
-    '}',
-    '`',
-    '<(',
-    'f()',
-    '((',
-    '[[',
-    'a=(',
-  ])
+  for (const text of `" ' $( \${ ( case if { << )) ;; } \` <( f() (( [[ a=(`
+    .split(' ')
+    .concat('case x in', 'case x in a', 'a <<E'))
     assert.ok(parseShell(text));
 });

@@ -6,6 +6,8 @@
 
 export interface Script {
   pipelines: Pipeline[];
+  /** Its nesting is too deep to read, so it has no pipelines. */
+  isTooDeep?: true;
 }
 
 export interface Pipeline {
@@ -21,10 +23,10 @@ export interface Command {
   assignments: Assignment[];
   words: Word[];
   redirects: Redirect[];
-  /** For `{ }`, `( )`, `if`, `for`, `while`, `case` and functions: what they hold. `words` then has their own words. */
+  /** Of a command with a body. `conditional` is `if`, `case`, and each loop but `for NAME in`. */
+  kind?: 'group' | 'subshell' | 'function' | 'for' | 'conditional' | undefined;
+  /** What it holds. `words` then has a function's name, a loop's variable and values, or the word of `case`. */
   body?: Script;
-  /** The body runs in a process of its own: `( )`. */
-  subshell?: boolean;
 }
 
 export interface Assignment {

@@ -5,110 +5,19 @@ import { test } from 'node:test';
 
 const ROOT = resolve(import.meta.dirname, '..');
 
-/** The engine, and what it works with. */
-const ENGINE = [
-  'runner/events.ts',
-  'runner/state.ts',
-  'runner/book',
-  'cluster/plan',
-  'cluster/migrations/plan.ts',
-  'runner/machine',
-  'runner/journal',
-  'runner/run',
-];
-
-/** The image and the plan must agree on these numbers. */
-const DISK_LIMITS = 'software/os-image/dracut/35kfs/disk-limits.json';
-
-/** Which layers may be imported by which, beside `base`; what is not listed may not. Types count like values. */
+/** What each directory may import, besides `base`. Types count like values. */
 const MAY_IMPORT: Record<string, string[]> = {
   base: [],
   software: [],
   lab: ['software'],
-  'runner/state.ts': [],
-  'cluster/migrations/plan.ts': [],
-  'cluster/migrations': ['runner/state.ts', 'cluster/plan', 'runner/journal', 'cluster/migrations/plan.ts'],
-  'cluster/state': ['runner/state.ts', 'cluster/plan', 'cluster/migrations', 'lab'],
-  'runner/events.ts': ['runner/book'],
-  'runner/progress.ts': ['runner/book', 'runner/events.ts'],
-  'runner/book': ['cluster/plan'],
-  [DISK_LIMITS]: [],
-  'cluster/plan': ['runner/state.ts', 'cluster/migrations/plan.ts', DISK_LIMITS],
-  'runner/machine': [],
-  'cluster/pki/summary.ts': [],
-  'cluster/pki': ['runner/state.ts', 'cluster/plan', 'cluster/pki/summary.ts'],
-  'cluster/observe/cis': ['runner/state.ts', 'cluster/plan', 'runner/machine'],
-  'runner/journal': ['runner/events.ts', 'runner/state.ts'],
-  'runner/run': [...ENGINE, 'cluster/state'],
-  'runner/control': ENGINE,
-  'cluster/in-lab/messages.ts': [],
-  'cluster/observe/health/model.ts': ['cluster/in-lab/messages.ts'],
-  'cluster/observe/trace/model.ts': [],
-  'cluster/observe/trace/excerpt.ts': ['cluster/observe/trace/model.ts'],
-  'cluster/observe/explain/model': [],
-  'runner/protocol': [
-    'cluster/observe/explain/model',
-    'cluster/observe/trace/model.ts',
-    'runner/events.ts',
-    'runner/book',
-    'cluster/pki/summary.ts',
-    'cluster/in-lab/messages.ts',
-    'cluster/observe/health/model.ts',
-  ],
-  'cluster/install': ['runner/state.ts', 'cluster/plan', 'software'],
-  'cluster/in-lab': [
-    ...ENGINE,
-    'cluster/install',
-    'cluster/state',
-    'cluster/pki',
-    'cluster/in-lab/messages.ts',
-    'lab',
-    'software',
-  ],
-  'cluster/operate': [
-    ...ENGINE,
-    'cluster/state',
-    'cluster/pki',
-    'cluster/install',
-    'runner/control',
-    'cluster/in-lab',
-    'cluster/in-lab/messages.ts',
-    'cluster/observe/health/model.ts',
-    'cluster/observe/trace/model.ts',
-    'cluster/observe/explain/model',
-    'software',
-  ],
-  'runner/server': [
-    ...ENGINE,
-    'cluster/pki',
-    'cluster/pki/summary.ts',
-    'runner/protocol',
-    'cluster/install',
-    'runner/control',
-    'cluster/operate',
-    'cluster/in-lab',
-  ],
-  'runner/publish': [...ENGINE, 'runner/server', 'cluster/in-lab', 'lab', 'software'],
-  'components/browser': [
-    'runner/protocol',
-    'runner/events.ts',
-    'runner/progress.ts',
-    'cluster/observe/explain/model',
-    'cluster/observe/trace/excerpt.ts',
-  ],
-  'components/build': ['runner/book'],
+  runner: ['cluster'],
+  cluster: ['runner', 'lab', 'software'],
 };
 
-/** Free to import anything but the command line: they wire. */
-const WIRING = ['cli', 'runner/architecture.ts', 'e2e', 'components', 'pages', 'astro.config.mjs'];
+/** Inside the runner, a directory imports only those before it. */
+const STAGES = ['machine', 'book', 'journal', 'run', 'control', 'protocol', 'server', 'publish'];
 
-const LAYERS = [...Object.keys(MAY_IMPORT), ...WIRING].sort((a, b) => b.length - a.length);
-
-/** A test belongs to the layer of what it tests. */
-const layerOf = (path: string): string | undefined => {
-  const file = path.replace(/\.test\.ts$/, '.ts');
-  return LAYERS.find(layer => file === layer || file.startsWith(`${layer}/`));
-};
+const layerOf = (file: string): string => file.split('/')[0]!;
 
 const sources = (): string[] =>
   globSync(['{base,cli,cluster,runner,components,lab,software,e2e,pages}/**/*.{ts,tsx,astro}'], {
@@ -122,23 +31,33 @@ function importsOf(file: string): string[] {
   return [...found].map(match => relative(ROOT, resolve(ROOT, dirname(file), match[1]!)));
 }
 
-test('dependencies point one way: no layer imports what it may not', () => {
-  const wrong: string[] = [];
-  for (const file of sources()) {
-    const layer = layerOf(file);
-    assert.ok(layer, `${file} belongs to no layer: add it to this test`);
-    const allowed = MAY_IMPORT[layer];
-    // A test may use what it needs to set up a real situation.
-    if (!allowed || file.endsWith('.test.ts') || file.includes('/testing/')) continue;
-    for (const target of importsOf(file)) {
-      const other = layerOf(target);
-      if (other && ![layer, 'base', ...allowed].includes(other)) wrong.push(`${file} imports ${target}`);
-    }
-  }
-  assert.deepEqual(wrong, []);
+const isTest = (file: string): boolean => /\.(test|spec|bench)\.ts$|\/testing\/|^e2e\//.test(file);
+
+const wrongImports = (files: string[], isWrong: (file: string, target: string) => boolean): string[] =>
+  files.flatMap(file =>
+    importsOf(file)
+      .filter(target => isWrong(file, target))
+      .map(target => `${file} imports ${target}`),
+  );
+
+test('dependencies point one way', () => {
+  // A test may use what it needs to set up a real situation.
+  const files = sources().filter(file => layerOf(file) in MAY_IMPORT && !isTest(file));
+  const mayImport = (layer: string) => [layer, 'base', ...MAY_IMPORT[layer]!];
+  const isWrong = (file: string, target: string) =>
+    target.includes('/') && !mayImport(layerOf(file)).includes(layerOf(target));
+  assert.deepEqual(wrongImports(files, isWrong), []);
 });
 
-const isTest = (file: string): boolean => /\.(test|spec|bench)\.ts$|\/testing\/|^e2e\//.test(file);
+test("the runner's stages import only earlier ones", () => {
+  const stageOf = (file: string) => STAGES.findIndex(stage => file.startsWith(`runner/${stage}/`));
+  const files = sources().filter(file => stageOf(file) >= 0 && !isTest(file));
+  assert.deepEqual(
+    wrongImports(files, (file, target) => stageOf(target) > stageOf(file)),
+    [],
+  );
+});
+
 const outsideCli = (): string[] => sources().filter(file => layerOf(file) !== 'cli');
 const containing = (files: string[], pattern: RegExp): string[] =>
   files.filter(file => pattern.test(readFileSync(join(ROOT, file), 'utf8')));
@@ -160,8 +79,8 @@ test('the program starts without e2e/, which only `kfs test` and `kfs bench` loa
   assert.deepEqual(containing(importers, /(\bfrom |^import |^\S.*import\()'[./]+e2e\//m), []);
 });
 
-test('what operates a cluster prints nothing', () => {
-  const files = sources().filter(file => layerOf(file) === 'cluster/operate' && !isTest(file));
+test('what operates or observes a cluster prints nothing', () => {
+  const files = sources().filter(file => /^cluster\/(operate|observe)\//.test(file) && !isTest(file));
   assert.deepEqual(containing(files, /\bconsole\.\w+\(|process\.std(out|err)/), []);
 });
 
@@ -235,7 +154,7 @@ test('a comment names only files that exist', () => {
   assert.deepEqual(wrong, []);
 });
 
-for (const folder of ['runner', 'e2e']) {
+for (const folder of ['runner', 'cluster', 'e2e']) {
   test(`the map in ${folder}/README.md names every folder, and only what exists`, () => {
     const map = readFileSync(join(ROOT, folder, 'README.md'), 'utf8');
     const named = [

@@ -1,8 +1,10 @@
 # The suites that an edition must pass. `kfs test --release` runs them, and the page Times and sizes shows them.
-# With `carriedTo`, that one edition needs no new pass, because other suites cover what it has changed there.
 - suite: bare
   title: A bare Debian
   tests: An ordinary user follows the README in a minimal Debian 13, and runs a step.
+- suite: api
+  title: Access rules and restores, without machines
+  tests: With a real API server, a second person stays in one namespace, Flux can't change the book's objects, routes are admitted only where they belong, and PVCs and namespaces are restored. lego gets a certificate from Pebble.
 - suite: one-machine
   title: One machine
   tests: A machine with a single disk survives a reboot, a power cut, and components that are broken on purpose. It passes the book's selection of conformance tests.
@@ -14,24 +16,19 @@
   tests: An emulated office PC, an old server, and a Proxmox guest go from their reports to a healthy etcd. The watchdog restarts the PC.
   untried: a laptop's lid
 - suite: exercises
-  carriedTo: 1.1.0
   title: Exercises
   tests: Each exercise shows its symptom before and after a power cut, and its solution leaves the cluster healthy.
   untried: several machines
 - suite: three
-  carriedTo: 1.1.0
   title: Three machines
   tests: Each machine fails in six ways, from a power cut to a wrong clock. Nothing is lost when the switch restarts, a port is blocked, the router dies, or all machines lose power.
 - suite: joining
-  carriedTo: 1.1.0
   title: Joining
   tests: Two machines join when they are switched on, one of them with a single disk. The API stays available through a power cut. Two more join while the workstation and the first machine are off.
 - suite: databases
-  carriedTo: 1.1.0
   title: Block volumes, and removing a machine
   tests: PostgreSQL and SQLite keep every commit through a power cut, a pulled cable, a freeze, a stopped kubelet, and a restart of the switch. Then they move to a fourth machine, which dies and is removed.
 - suite: applications
-  carriedTo: 1.1.0
   title: Applications
   tests: On one machine, data stored in Miniflux survives a power cut, and is restored from the backup. Traefik passes the Gateway API's conformance tests for HTTP.
   untried: phones, and five of those tests, which need an address for each Gateway
@@ -50,15 +47,9 @@
 - suite: bad-days
   title: Damaged backups, and a theft
   tests: A volume is restored from a full and from a damaged repository. After the login key is replaced, and after a restore with new keys, no old key opens anything.
-- suite: edition-1.0.0
-  title: Edition 1.0.0
-  tests: A cluster of one machine from that edition is upgraded, and keeps its data.
-- suite: third-edition
-  title: The third edition
-  tests: A cluster of one machine from that edition is upgraded, and keeps its data.
-- suite: second-edition
-  title: The second edition
-  tests: A cluster of one machine from that edition is upgraded, and keeps its data.
-- suite: first-edition
-  title: The first edition
-  tests: A cluster of one machine from that edition is upgraded, and keeps its data.
+- suite: aged
+  title: Three years later
+  tests: Renewed certificates reach every service. A cluster that nobody touches for three years serves its sites, and takes a backup.
+- suite: editions
+  title: Earlier editions
+  tests: A cluster of the previous release on one machine, and one of the second edition on three, are upgraded, and keep their data.

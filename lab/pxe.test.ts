@@ -26,7 +26,7 @@ const LIMIT_MS = 40 * 60_000;
 const SILENCE = /n1 asked how to start from the network, and got no answer, so it starts from its disk/;
 const SAID_AGAIN_MS = 61_000;
 
-const skip = noLab || (!process.env.KFS_FULL && 'takes an hour: kfs test network');
+const skip = noLab || (!process.env.KFS_FULL && 'takes an hour: kfs test slow --only network');
 
 describe('a bare PC on the network', { skip, timeout: 2 * LIMIT_MS }, () => {
   for (const [firmware, restarts] of [

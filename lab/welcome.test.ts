@@ -28,7 +28,7 @@ const LEASE = '10.77.0.30';
 const LIMIT_MS = 15 * 60_000;
 
 const OPTIONS = {
-  skip: noLab || (!process.env.KFS_FULL && 'takes minutes: kfs test network'),
+  skip: noLab || (!process.env.KFS_FULL && 'takes minutes: kfs test slow --only network'),
   timeout: 2 * LIMIT_MS,
 };
 

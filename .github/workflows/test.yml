@@ -31,6 +31,16 @@ jobs:
         with:
           persist-credentials: false
       - run: .ci/prepare-container
+      # A build's directory is named after its inputs, so whatever has changed is built again.
+      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        if: ${{ matrix.scope == 'lab' }}
+        with:
+          key: lab-${{ hashFiles('software/**', 'lab/uml/**', 'lab/packages.ts', '!**/*.test.ts', '!**/*.md') }}
+          path: |
+            ~/.cache/kfs/*
+            !~/.cache/kfs/go-*
+            !~/.cache/kfs/kvm
+            !~/.cache/kfs/states
       # A suite that hasn't ended shortly before the job's limit fails by name.
       - run: ./kfs test --scope "$SCOPE" --within 170
         env:

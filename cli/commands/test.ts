@@ -31,7 +31,7 @@ export function register(cli: Command): void {
     .option('--with <suite...>', 'also run these suites')
     .option('--fresh', 'run lab-book from an empty disk, instead of restoring saved chapters')
     .option('--within <minutes>', "fail the suites that haven't ended after this time", minutes)
-    .option('--only <text>', 'only test files whose path contains this text')
+    .option('--only <text>', 'only the part of this name, or the test files whose path contains this text')
     .option('--keep', 'leave the lab of a suite that runs the book, to look at its machines')
     .option('--list', 'list the suites, with the last pass of each long one')
     .addHelpText('after', HELP)

@@ -31,7 +31,7 @@ async function tryAll(lab: BookLab, { signal }: SuiteContext): Promise<Counts> {
   const { chapters } = await compileBook(CHECKOUT);
   const slugs = chapters.map(({ slug }) => slug);
   const done = slugs.slice(slugs.indexOf(FIRST), slugs.indexOf(END) + 1);
-  const counts: Counts = { passed: 0, failed: 0, skipped: 0 };
+  const counts: Counts = { passed: 0, failed: 0 };
   for (const work of [() => lab.begin(), () => lab.upTo(END)]) {
     const { status, output } = await work();
     if (status !== 0) throw new Error(`the book fails before anything has aged:\n${output}`);

@@ -1,9 +1,9 @@
 /** The README, followed on systems that have nothing of this host. They clone the last commit. */
 import assert from 'node:assert/strict';
-import { oneTest, sumOf, untilFailure } from '../book/book-run.ts';
+import { oneTest, untilFailure } from '../book/book-run.ts';
 import { holds } from '../book/trial.ts';
 import { CHROMIUM, MMDEBSTRAP, SUDO } from '../harness/packages.ts';
-import { failure, type Outcome, type Suite, type SuiteContext } from '../harness/suite.ts';
+import { failure, type Outcome, type Part, type Suite, type SuiteContext, sumOf } from '../harness/suite.ts';
 import { EDITIONS, whyAbsent } from '../upgraded/edition.ts';
 import { type Publisher, publish } from './publisher.ts';
 import { clickToEtcd, proveStep, type Reader, reading } from './reader.ts';
@@ -115,9 +115,8 @@ export const bareSuite: Suite = {
     })),
 };
 
-export const workstationsSuite: Suite = {
+export const workstationsSuite: Part = {
   name: 'workstations',
-  scope: 'full',
   minutes: 80,
   needs,
   about:

@@ -4,9 +4,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { Lab } from '../../lab/lab.ts';
 import { statePaths } from '../../runner/state.ts';
-import type { Counts } from '../harness/suite.ts';
+import { type Counts, sumOf } from '../harness/suite.ts';
 import { asRoot, powerOn } from './as-root.ts';
-import { oneTest, runBook, succeeds, sumOf } from './book-run.ts';
+import { oneTest, runBook, succeeds } from './book-run.ts';
 import { holds } from './trial.ts';
 
 /** Addresses of the lab's network that no machine of the plan has. */

@@ -9,9 +9,9 @@ import { promisify } from 'node:util';
 import { duration } from '../../base/duration.ts';
 import { untilServed } from '../../cluster/operate/handover/in-cluster.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
-import type { Counts } from '../harness/suite.ts';
+import { type Counts, sumOf } from '../harness/suite.ts';
 import { asRoot } from './as-root.ts';
-import { oneTest, succeeds, sumOf, untilFailure } from './book-run.ts';
+import { oneTest, succeeds, untilFailure } from './book-run.ts';
 import { JOIN_LIMIT_MS, timedFromPowerOn } from './power-on.ts';
 
 const LOOK_MS = 30_000;

@@ -22,8 +22,8 @@ test('what comes after a failure is not run', async () => {
   const ran: string[] = [];
   const step = (name: string, failed: number) => async () => {
     ran.push(name);
-    return { passed: 1 - failed, failed, skipped: 0 };
+    return { passed: 1 - failed, failed };
   };
   const counts = await untilFailure([step('first', 0), step('second', 1), step('third', 0)]);
-  assert.deepEqual([ran, counts], [['first', 'second'], { passed: 1, failed: 1, skipped: 0, failures: [] }]);
+  assert.deepEqual([ran, counts], [['first', 'second'], { passed: 1, failed: 1, failures: [] }]);
 });

@@ -2,7 +2,15 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { CHECKOUT } from '../../runner/state.ts';
-import { type Counts, failure, NOTHING, type Outcome, runCommand, withFailures } from '../harness/suite.ts';
+import {
+  type Counts,
+  failure,
+  NOTHING,
+  type Outcome,
+  runCommand,
+  sumOf,
+  withFailures,
+} from '../harness/suite.ts';
 
 const KFS = join(CHECKOUT, 'kfs');
 
@@ -46,14 +54,6 @@ export async function succeeds(state: string, args: string[], signal: AbortSigna
 export const oneTest = (good: boolean): Counts => ({
   passed: Number(good),
   failed: Number(!good),
-  skipped: 0,
-});
-
-export const sumOf = (...all: Outcome[]): Outcome => ({
-  passed: all.reduce((total, { passed }) => total + passed, 0),
-  failed: all.reduce((total, { failed }) => total + failed, 0),
-  skipped: all.reduce((total, { skipped }) => total + skipped, 0),
-  failures: all.flatMap(({ failures = [] }) => failures),
 });
 
 /** One after another, up to the first in which something fails. */

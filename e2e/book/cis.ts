@@ -16,7 +16,7 @@ export async function countControls(state: string): Promise<Counts> {
     print,
   );
   const failed = shown.filter(({ holds }) => !holds).length;
-  return { passed: shown.length - failed, failed, skipped: 0 };
+  return { passed: shown.length - failed, failed };
 }
 
 function print({ control, host, holds, output }: Shown): void {

@@ -5,9 +5,9 @@ import { text } from 'node:stream/consumers';
 import type { JournalEvent } from '../../runner/events.ts';
 import { readJournal } from '../../runner/journal/read-journal.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
-import type { Counts } from '../harness/suite.ts';
+import { type Counts, sumOf } from '../harness/suite.ts';
 import type { Write } from './api-writer.ts';
-import { oneTest, sumOf } from './book-run.ts';
+import { oneTest } from './book-run.ts';
 import type { Tell } from './figures.ts';
 
 const PAUSE_MS = 1000;

@@ -2,9 +2,9 @@
 import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Suite } from '../harness/suite.ts';
+import { type Suite, sumOf } from '../harness/suite.ts';
 import { inLab } from './book-lab.ts';
-import { succeeds, sumOf, untilFailure } from './book-run.ts';
+import { succeeds, untilFailure } from './book-run.ts';
 import { inFreshLab } from './fresh-lab.ts';
 
 /** etcd for its chapter, and the others for the tests of container images. Kubernetes would take as long as the kernel. */

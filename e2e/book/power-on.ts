@@ -11,8 +11,8 @@ import { end } from '../../lab/testing/installation.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { readCells } from '../../runner/run/cells/read-cells.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
-import type { Counts } from '../harness/suite.ts';
-import { oneTest, succeeds, sumOf, untilFailure } from './book-run.ts';
+import { type Counts, sumOf } from '../harness/suite.ts';
+import { oneTest, succeeds, untilFailure } from './book-run.ts';
 import { print, type Tell } from './figures.ts';
 
 /** What a machine has reached when the check of this step has passed. */

@@ -3,8 +3,8 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { statePaths } from '../../runner/state.ts';
-import type { Counts } from '../harness/suite.ts';
-import { succeeds, sumOf, untilFailure } from './book-run.ts';
+import { type Counts, sumOf } from '../harness/suite.ts';
+import { succeeds, untilFailure } from './book-run.ts';
 import type { Tell } from './figures.ts';
 import { joinWithRunner } from './power-on.ts';
 

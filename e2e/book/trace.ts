@@ -5,8 +5,8 @@ import { execa } from 'execa';
 import type { Trace } from '../../cluster/observe/trace/model.ts';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
-import type { Counts } from '../harness/suite.ts';
-import { oneTest, sumOf } from './book-run.ts';
+import { type Counts, sumOf } from '../harness/suite.ts';
+import { oneTest } from './book-run.ts';
 import { holds } from './trial.ts';
 
 type Trial = (lab: TracedLab) => Promise<string[]>;

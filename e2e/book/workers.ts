@@ -1,9 +1,10 @@
 /**
  * Slow: machines that only store data and run pods join a cluster of one. That leaves them most of the host's processors,
- * so these suites give the times in the chapter Zero touch.
+ * so this suite gives the times in the chapter Zero touch.
  */
 import { MODELS, modelDisk } from '../../lab/models.ts';
-import type { Suite } from '../harness/suite.ts';
+import { suiteOf } from '../harness/parts.ts';
+import type { Part } from '../harness/suite.ts';
 import { usesBlockVolume } from './block-volume.ts';
 import { runBook, succeeds } from './book-run.ts';
 import { onCluster } from './cluster.ts';
@@ -14,9 +15,8 @@ import { replace } from './replace.ts';
 const WORKER = 'roles=storage+node';
 const OFFICE_PC = `disk=${modelDisk(MODELS['office-pc']!, 'n2', 0)},contents=erase,data=system,console=screen`;
 
-export const workersSuite: Suite = {
-  name: 'workers',
-  scope: 'full',
+const joins: Part = {
+  name: 'joins',
   minutes: 65,
   about: 'one machine joins, then three at once; one is replaced by a blank one, and then taken out',
   run: onCluster('workers', (state, { signal, output }) => [
@@ -32,9 +32,8 @@ export const workersSuite: Suite = {
   ]),
 };
 
-export const pcSuite: Suite = {
+const pc: Part = {
   name: 'pc',
-  scope: 'full',
   minutes: 60,
   about:
     'the office PC joins with its one disk, over the network and with Secure Boot, and uses a block volume',
@@ -48,3 +47,8 @@ export const pcSuite: Suite = {
     'one-machine/storage',
   ),
 };
+
+export const workersSuite = suiteOf(
+  { name: 'workers', scope: 'full', about: 'machines without the control plane join a cluster of one' },
+  [joins, pc],
+);

@@ -14,12 +14,12 @@ function logOf(t: TestContext): string {
 test('a suite beside the others tells what it has counted, and its output is kept', async t => {
   const log = logOf(t);
   const suite = beginBeside<{ name: string; passed: number; failed: number }[]>(
-    ['test', 'record'],
+    ['test', 'lint', '--only', 'record'],
     log,
     new AbortController().signal,
   );
   const [result] = (await suite.finish()) ?? [];
-  assert.equal(result?.name, 'record');
+  assert.equal(result?.name, 'lint');
   assert.ok(result.passed + result.failed > 0);
   assert.match(readFileSync(log, 'utf8'), /── record/);
   assert.doesNotMatch(readFileSync(log, 'utf8'), / failed$/m, 'it prints no summary');
@@ -28,7 +28,7 @@ test('a suite beside the others tells what it has counted, and its output is kep
 test('one that ends without a word has told nothing, and one that is stopped ends', async t => {
   const stop = new AbortController();
   assert.equal(await beginBeside(['test', 'no-such-suite'], logOf(t), stop.signal).finish(), undefined);
-  const suite = beginBeside(['test', 'style', 'types', 'book'], logOf(t), stop.signal);
+  const suite = beginBeside(['test', 'lint'], logOf(t), stop.signal);
   stop.abort();
   assert.equal(await suite.finish(), undefined);
 });

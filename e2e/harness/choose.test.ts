@@ -8,7 +8,7 @@ const chosen = (names: string[], choice?: Choice) =>
   chooseSuites(SUITES, names, choice).map(({ name }) => name);
 
 test('nothing named means the quick suites, --full all, and a name that one alone', () => {
-  assert.deepEqual(chosen([]), ['browser', 'style', 'book', 'record', 'types', 'first-pages', 'unit']);
+  assert.deepEqual(chosen([]), ['browser', 'lint', 'first-pages', 'unit']);
   assert.equal(chosen([], { full: true, with: ['lab-book'] }).length, SUITES.length);
   assert.deepEqual(chosen(['slow', 'unit'], { full: true }), ['unit', 'slow']);
   assert.deepEqual(chosen([], { scope: ['book'] }), ['lab-book']);
@@ -23,23 +23,17 @@ test('a suite that does not exist is a mistake on the command line, and the name
 
 test('--only leaves out every suite without such a test, and is a mistake if that leaves none', () => {
   assert.deepEqual(chosen([], { only: 'harness/choose', full: true }), ['unit']);
-  assert.deepEqual(chosen([], { only: 'lab/lab.test' }), ['lab']);
-  assert.deepEqual(chosen(['mistakes', 'aged'], { only: 'etcd' }), ['mistakes']);
+  assert.deepEqual(chosen([], { only: 'lab/lab.test' }), ['integration']);
+  assert.deepEqual(chosen(['slow', 'aged'], { only: 'etcd' }), ['slow']);
   assert.throws(() => chosen([], { only: 'no-such-thing', full: true }), { code: 'usage' });
   assert.throws(() => chosen(['unit'], { only: 'run.spec' }), {
     next: 'run kfs test browser --only run.spec',
   });
 });
 
-test('the name of a former suite leads to its successors', () => {
-  assert.deepEqual(chosen(['headless', 'killed', 'machines']), [
-    'first-pages',
-    'lab-book',
-    'slow',
-    'databases',
-    'three',
-  ]);
-  assert.deepEqual(chosen(['upgraded'], { only: 'caddd5e' }), ['second-edition']);
+test('the name of a part leads to its suite', () => {
+  assert.throws(() => chosen(['types']), { next: 'run kfs test lint --only types' });
+  assert.deepEqual(chosen(['editions', 'older-editions'], { only: 'second-edition' }), ['editions']);
 });
 
 test('every test file belongs to a suite', () => {

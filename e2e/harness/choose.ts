@@ -9,14 +9,6 @@ export interface Choice {
   only?: string;
 }
 
-/** The names of earlier editions' suites, each with those that do its work now. */
-const FORMER = new Map([
-  ['headless', ['first-pages', 'lab-book']],
-  ['machines', ['three', 'databases']],
-  ['killed', ['slow']],
-  ['upgraded', ['first-edition', 'second-edition', 'third-edition', 'edition-1.0.0']],
-]);
-
 /** The suites that are named and those of the scopes; without either, the quick ones. `only` narrows the choice. */
 export function chooseSuites(
   suites: Suite[],
@@ -24,11 +16,12 @@ export function chooseSuites(
   choice: Choice = {},
   reports: string[] = [],
 ): Suite[] {
-  const named = [...names, ...(choice.with ?? [])].flatMap(name => FORMER.get(name) ?? name);
+  const named = [...names, ...(choice.with ?? [])];
   const known = suites.map(({ name }) => name);
   const unknown = named.filter(name => ![...known, ...reports].includes(name));
   if (unknown.length > 0) {
-    const next = `suites are ${known.join(', ')}`;
+    const whole = suites.find(({ parts }) => parts?.includes(unknown[0]!));
+    const next = whole ? `run kfs test ${whole.name} --only ${unknown[0]}` : `suites are ${known.join(', ')}`;
     throw new KfsError('usage', `there is no suite ${unknown.join(', ')}`, { next });
   }
   const scopes = choice.scope ?? (names.length > 0 ? [] : defaultScopes(choice));

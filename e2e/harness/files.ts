@@ -40,16 +40,18 @@ const NAMED = {
   ],
   published: ['e2e/published/builds.test.ts', 'e2e/published/pages.test.ts'],
   installed: ['e2e/installed.test.ts'],
-  slow: [
+  long: [
     'software/reproducible.test.ts',
     'software/os-image/reproducible.test.ts',
     'software/debian-files.test.ts',
     'lab/firmware.test.ts',
+    'e2e/living/spare-root.test.ts',
+  ],
+  api: [
     'e2e/living/drain.test.ts',
     'e2e/living/restore-claim.test.ts',
     'e2e/living/restore-namespace.test.ts',
     'e2e/living/move-claim.test.ts',
-    'e2e/living/spare-root.test.ts',
     'e2e/living/front-door.test.ts',
     'e2e/living/sites-series.test.ts',
     'e2e/living/gitops-rights.test.ts',
@@ -82,5 +84,5 @@ export const FILES = {
   ...NAMED,
   lab,
   unit: others.filter(file => !lab.includes(file)),
-  slow: [...NAMED.slow, ...LONGER_IN_FULL],
+  long: [...NAMED.long, ...LONGER_IN_FULL],
 };

@@ -1,5 +1,6 @@
 /** What `kfs test` loads when it's called. */
 import { join } from 'node:path';
+import { KfsError } from '../../base/errors.ts';
 import { requirementsOf } from '../../runner/publish/release/requirements.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { type Choice, chooseSuites } from './choose.ts';
@@ -13,13 +14,18 @@ const FAULTS = 'faults';
 
 export const listSuites = (): string => listOf(SUITES, requirementsOf(CHECKOUT));
 
-/** Runs the suites that this edition hasn't passed, or those of them that are named. */
+/** Runs the suites that this edition hasn't passed, or those of them that are named. Resolves with whether none of these is left. */
 export async function runRelease(
   names: string[],
   options: RunOptions,
   signal: AbortSignal,
 ): Promise<boolean> {
   const named = names.length > 0 ? chooseSuites(SUITES, names) : SUITES;
+  const others = names.filter(name => !requirementsOf(CHECKOUT).some(({ suite }) => suite === name));
+  if (others.length > 0)
+    throw new KfsError('usage', `a release doesn't need ${others.join(', ')}`, {
+      next: 'leave out --release',
+    });
   const due = () =>
     requirementsOf(CHECKOUT).flatMap(({ suite, isMet }) =>
       SUITES.filter(({ name }) => name === suite && !isMet),
@@ -27,11 +33,11 @@ export async function runRelease(
   const before = due();
   process.stdout.write(dueOf(before));
   const chosen = before.filter(suite => named.includes(suite));
-  if (chosen.length === 0) return before.length === 0;
+  if (chosen.length === 0) return true;
   const results = await runSuites(chosen, options, signal);
   const left = due();
   process.stdout.write(`\n${dueOf(left)}${signal.aborted ? '' : summaryOf(results)}`);
-  return left.length === 0;
+  return !left.some(suite => chosen.includes(suite));
 }
 
 /** Resolves with whether everything has passed. */

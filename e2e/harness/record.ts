@@ -2,11 +2,10 @@
 import { compileBook } from '../../runner/book/compile.ts';
 import { readBookRecord, unrecordedSteps } from '../../runner/publish/book-record.ts';
 import { CHECKOUT } from '../../runner/state.ts';
-import { NOTHING, type Suite, withFailures } from './suite.ts';
+import { NOTHING, type Part, withFailures } from './suite.ts';
 
-export const recordSuite: Suite = {
+export const recordSuite: Part = {
   name: 'record',
-  scope: 'quick',
   about: 'content/record.json has a passing run of the present text of every step and check',
   async run() {
     const failures = unrecordedSteps(await compileBook(CHECKOUT), readBookRecord(CHECKOUT)).map(

@@ -7,6 +7,7 @@ import { PASSES, readPasses } from '../../runner/publish/release/passes.ts';
 import { requirementsOf } from '../../runner/publish/release/requirements.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { testFolder } from '../../software/testing/folder.ts';
+import { WORKFLOWS } from '../published/workflows.ts';
 import { hasUncommitted, noteResult, underTest } from './release.ts';
 import { SUITES } from './suites.ts';
 
@@ -14,12 +15,18 @@ const git = (checkout: string, ...words: string[]): string =>
   execaSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...words], { cwd: checkout })
     .stdout;
 
-test('release.yaml names suites that exist', () => {
+test('each suite runs in CI, in the release, or every week, and these name no other suite', () => {
+  const inMatrix = (workflow: string, key: string) =>
+    Object.values(WORKFLOWS[workflow]!.jobs).flatMap(({ strategy }) => strategy?.matrix[key] ?? []);
   const required = requirementsOf(CHECKOUT).map(({ suite }) => suite);
-  assert.ok(required.length > 0);
+  assert.deepEqual(inMatrix('release', 'suite'), required);
+  assert.ok(WORKFLOWS.weekly!.on.schedule);
+  const inCi = SUITES.filter(({ scope }) => inMatrix('test', 'scope').includes(scope)).map(
+    ({ name }) => name,
+  );
   assert.deepEqual(
-    required.filter(suite => !SUITES.some(({ name }) => name === suite)),
-    [],
+    new Set([...inCi, ...required, ...inMatrix('weekly', 'suite')]),
+    new Set(SUITES.map(({ name }) => name)),
   );
 });
 
@@ -27,7 +34,7 @@ test('a pass belongs to its edition: it outlasts a change of the code, but not o
   const checkout = testFolder(t);
   const write = (file: string, text: string) => writeFileSync(join(checkout, file), text);
   const isMet = () => requirementsOf(checkout)[0]!.isMet;
-  const result = { name: 'a', passed: 1, failed: 0, skipped: 0, durationMs: 1 };
+  const result = { name: 'a', passed: 1, failed: 0, durationMs: 1 };
   mkdirSync(join(checkout, 'content'));
   write('content/release.yaml', '- { suite: a, title: A, tests: A }');
   write('package.json', '{ "version": "1.0.0" }');
@@ -44,24 +51,6 @@ test('a pass belongs to its edition: it outlasts a change of the code, but not o
   assert.equal(underTest(checkout).commit, `${commit}-dirty`);
   write('package.json', '{ "version": "1.1.0" }');
   assert.equal(isMet(), false);
-});
-
-test('a pass that is carried to one edition counts for no other, and a suite without a pass has none to carry', t => {
-  const checkout = testFolder(t);
-  const write = (file: string, text: string) => writeFileSync(join(checkout, file), text);
-  const standing = (version: string) => {
-    write('package.json', JSON.stringify({ version }));
-    return requirementsOf(checkout).map(({ isMet, isCarried }) => (isCarried ? 'carried' : isMet));
-  };
-  mkdirSync(join(checkout, 'content'));
-  const suites = ['a', 'b'].map(suite => ({ suite, title: 'A', tests: 'A', carriedTo: '1.1.0' }));
-  write('content/release.yaml', JSON.stringify(suites));
-  write(PASSES, '{ "a": { "day": "2027-01-04", "edition": "1.0.0" } }');
-  assert.deepEqual(['1.0.0', '1.1.0', '1.2.0'].map(standing), [
-    [true, false],
-    ['carried', false],
-    [false, false],
-  ]);
 });
 
 test('a new file is an uncommitted change, and a new pass is none', t => {

@@ -32,7 +32,6 @@ test("a test that fails, is late, or can't run is a failure, named in one line w
   assert.deepEqual(await results, {
     passed: 1,
     failed: 5,
-    skipped: 0,
     failures: [
       'a.test.mjs: bad: no',
       'a.test.mjs: late: test timed out after 20ms',

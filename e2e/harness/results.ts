@@ -46,5 +46,5 @@ export function resultsOf(report: string, status: number): Outcome {
   const failures = results.filter(result => result !== true);
   const passed = results.length - failures.length;
   if (status !== 0 && failures.length === 0) failures.push(`the test runner ended with status ${status}`);
-  return { passed, failed: failures.length, skipped: 0, failures };
+  return { passed, failed: failures.length, failures };
 }

@@ -9,8 +9,6 @@ import { CHECKOUT } from '../../runner/state.ts';
 export interface Counts {
   passed: number;
   failed: number;
-  /** Only for random trials that happened to try nothing. A test that can't run has failed. */
-  skipped: number;
 }
 
 export interface Outcome extends Counts {
@@ -18,23 +16,28 @@ export interface Outcome extends Counts {
   failures?: string[];
 }
 
-export interface Suite {
+export interface Part {
   name: string;
   /** What it proves, in a line. */
   about: string;
-  /** The command that runs it: `npm test`, `npm run test:lab`, `npm run test:book`, or only `npm run test:full`. */
-  scope: 'quick' | 'lab' | 'book' | 'full';
   /** About how long it takes on two cores. Its time limit follows from this. */
   minutes?: number;
-  /** Wants one processor, and runs beside those that follow it where there is another. */
-  beside?: boolean;
-  /** It tests the last commit, and not the working files. */
-  clones?: boolean;
   /** Debian packages without which it cannot run at all. */
   needs?: HostPackage[];
   /** Whether it has tests that `--only` selects with this text. A suite without this function has none. */
   matches?(filter: string): boolean;
   run(context: SuiteContext): Promise<Outcome>;
+}
+
+export interface Suite extends Part {
+  /** The command that runs it: `npm test`, `npm run test:lab`, `npm run test:book`, or only `npm run test:full`. */
+  scope: 'quick' | 'lab' | 'book' | 'full';
+  /** The names of its parts, if it has several. */
+  parts?: string[];
+  /** Wants one processor, and runs beside those that follow it where there is another. */
+  beside?: boolean;
+  /** It tests the last commit, and not the working files. */
+  clones?: boolean;
 }
 
 export interface SuiteContext {
@@ -51,7 +54,7 @@ export interface SuiteContext {
   keep?: boolean;
 }
 
-export const NOTHING: Counts = { passed: 0, failed: 0, skipped: 0 };
+export const NOTHING: Counts = { passed: 0, failed: 0 };
 
 /** Adds a failed test for each line. */
 export const withFailures = (outcome: Outcome, lines: string[]): Outcome => ({
@@ -61,6 +64,12 @@ export const withFailures = (outcome: Outcome, lines: string[]): Outcome => ({
 });
 
 export const failure = (cause: string): Outcome => withFailures(NOTHING, [cause]);
+
+export const sumOf = (...all: Outcome[]): Outcome => ({
+  passed: all.reduce((total, { passed }) => total + passed, 0),
+  failed: all.reduce((total, { failed }) => total + failed, 0),
+  failures: all.flatMap(({ failures = [] }) => failures),
+});
 
 /** Where reports and pictures of a test run are kept. */
 export const outputFolder = (name: string): string => {

@@ -4,7 +4,6 @@ import { withAstroLock } from '../../runner/publish/build-site.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { agedSuite } from '../aged/suite.ts';
 import { bareSuite, workstationsSuite } from '../bare/suites.ts';
-import { sumOf } from '../book/book-run.ts';
 import { exercisesSuite } from '../book/exercises.ts';
 import { firstPagesSuite } from '../book/first-pages.ts';
 import { joiningSuite } from '../book/joining.ts';
@@ -13,7 +12,7 @@ import { labBuildSuite } from '../book/lab-build.ts';
 import { labEtcdSuite } from '../book/lab-etcd.ts';
 import { modelsSuite } from '../book/models.ts';
 import { threeSuite } from '../book/three.ts';
-import { pcSuite, workersSuite } from '../book/workers.ts';
+import { workersSuite } from '../book/workers.ts';
 import { byHandSuite } from '../by-hand/suite.ts';
 import { applicationsSuite } from '../living/applications.ts';
 import { badDaysSuite } from '../living/bad-days.ts';
@@ -21,8 +20,8 @@ import { homeClusterSuite } from '../living/home-cluster.ts';
 import { restoredSuite } from '../living/restored.ts';
 import { rollingSuite } from '../living/rolling.ts';
 import { mistakesSuite } from '../mistakes/suite.ts';
-import { EDITION_SUITES } from '../upgraded/suite.ts';
-import { VOLUME_SUITES } from '../volumes/suites.ts';
+import { editionsSuite, olderEditionsSuite } from '../upgraded/suite.ts';
+import { databasesSuite, volumesSuite } from '../volumes/suites.ts';
 import { browserSuite } from './browser.ts';
 import { FILES } from './files.ts';
 import {
@@ -38,8 +37,9 @@ import {
   UNIT,
   WORKSTATION,
 } from './packages.ts';
+import { suiteOf } from './parts.ts';
 import { recordSuite } from './record.ts';
-import { countCommands, type Suite, tool } from './suite.ts';
+import { countCommands, type Part, type Suite, sumOf, tool } from './suite.ts';
 import { unitSuite } from './unit.ts';
 
 /** TypeScript 7, which is many times faster. Astro still needs version 6. */
@@ -52,18 +52,14 @@ const TYPE_CHECKS: [string, string[]][] = [
 ];
 const SITE_CHECK: [string, string[]] = [tool('astro'), ['check', '--minimumFailingSeverity', 'error']];
 
-export const SUITES: Suite[] = [
-  // It mostly waits, so it runs beside all the others.
-  browserSuite,
+const LINT: Part[] = [
   {
     name: 'style',
-    scope: 'quick',
     about: 'Biome: lint and format',
     run: context => countCommands([[tool('biome'), ['check', '.']]], context),
   },
   {
     name: 'book',
-    scope: 'quick',
     about: 'kfs lint: every chapter',
     needs: [SHELLCHECK, PYFLAKES],
     run: context => countCommands([[join(CHECKOUT, 'kfs'), ['lint']]], context),
@@ -71,7 +67,6 @@ export const SUITES: Suite[] = [
   recordSuite,
   {
     name: 'types',
-    scope: 'quick',
     about: 'TypeScript: the runner without DOM, the page without Node, the site',
     run: async context =>
       sumOf(
@@ -79,110 +74,98 @@ export const SUITES: Suite[] = [
         await withAstroLock(() => countCommands([SITE_CHECK], context), context.signal),
       ),
   },
-  firstPagesSuite,
-  unitSuite(
+];
+
+const files = (name: keyof typeof FILES, scope: Suite['scope'], about: string, more: Partial<Part> = {}) =>
+  unitSuite({ name, scope, about, ...more }, FILES[name]);
+
+const INTEGRATION: Part[] = [
+  files('builder', 'lab', "the builder, the stick that it makes, and the CSI driver's Go tests"),
+  files('images', 'lab', 'images of containers: the same bytes give the same image'),
+  files('living', 'lab', "the book's backup and alert scripts, with restic and ntfy but without machines", {
+    needs: [...NAMESPACES, ...WORKSTATION, ...SSH],
+  }),
+  files('host', 'lab', "tests with the host's apt, sudo, and Go", { needs: [...SSH, SUDO, GO] }),
+  files('installed', 'lab', 'installed by npm, packed and from git, outside the checkout'),
+  files('site', 'lab', 'the static site and the PDF', { needs: [CHROMIUM, POPPLER] }),
+  files('published', 'lab', "the workflows' commands, against stand-ins for GitHub's Pages and releases", {
+    needs: [CHROMIUM, POPPLER, GH],
+  }),
+  files('lab', 'lab', 'the lab: network, machines, power, save and restore', { minutes: 8 }),
+];
+
+const SLOW: Part[] = [
+  files(
+    'long',
+    'full',
+    'what is built twice comes out the same; every page, and many kills; the image on a PC',
     {
-      name: 'unit',
-      scope: 'quick',
-      about: 'the tests beside the code that need no lab and no builder',
-      needs: UNIT,
+      minutes: 32,
+      needs: [CHROMIUM],
     },
-    FILES.unit,
   ),
+  files('network', 'full', 'machines start and are installed from the network', { minutes: 50 }),
+  workstationsSuite,
+  mistakesSuite,
+];
+
+export const SUITES: Suite[] = [
+  // It mostly waits, so it runs beside all the others.
+  browserSuite,
+  suiteOf(
+    { name: 'lint', scope: 'quick', about: "the code's style and types, the book's text, and its record" },
+    LINT,
+  ),
+  firstPagesSuite,
+  files('unit', 'quick', 'the tests beside the code that need no lab and no builder', { needs: UNIT }),
 
   labBuildSuite,
   labEtcdSuite,
   bareSuite,
-  unitSuite(
+  suiteOf(
     {
-      name: 'builder',
+      name: 'integration',
       scope: 'lab',
-      about: "the builder, the stick that it makes, and the CSI driver's Go tests",
+      minutes: 25,
+      about: "the tests that need the builder, the lab, or the host's tools",
     },
-    FILES.builder,
-  ),
-  unitSuite(
-    { name: 'images', scope: 'lab', about: 'images of containers: the same bytes give the same image' },
-    FILES.images,
-  ),
-  unitSuite(
-    {
-      name: 'living',
-      scope: 'lab',
-      about: "the book's backup and alert scripts, with restic and ntfy but without machines",
-      needs: [...NAMESPACES, ...WORKSTATION, ...SSH],
-    },
-    FILES.living,
-  ),
-  unitSuite(
-    {
-      name: 'host',
-      scope: 'lab',
-      about: "tests with the host's apt, sudo, and Go",
-      needs: [...SSH, SUDO, GO],
-    },
-    FILES.host,
-  ),
-  unitSuite(
-    { name: 'installed', scope: 'lab', about: 'installed by npm, packed and from git, outside the checkout' },
-    FILES.installed,
-  ),
-  unitSuite(
-    { name: 'site', scope: 'lab', about: 'the static site and the PDF', needs: [CHROMIUM, POPPLER] },
-    FILES.site,
-  ),
-  unitSuite(
-    {
-      name: 'published',
-      scope: 'lab',
-      about: "the workflows' commands, against stand-ins for GitHub's Pages and releases",
-      needs: [CHROMIUM, POPPLER, GH],
-    },
-    FILES.published,
-  ),
-  unitSuite(
-    { name: 'lab', scope: 'lab', minutes: 8, about: 'the lab: network, machines, power, save and restore' },
-    FILES.lab,
+    INTEGRATION,
   ),
 
   labBookSuite,
 
+  files(
+    'api',
+    'full',
+    'access rules, restores, drains, and the ingress controller, with an API server but no machines',
+    {
+      minutes: 20,
+      needs: [...NAMESPACES, ...WORKSTATION, CHROMIUM],
+    },
+  ),
   oneMachineSuite,
-  unitSuite(
+  suiteOf(
     {
       name: 'slow',
       scope: 'full',
-      minutes: 32,
-      needs: [CHROMIUM],
-      about:
-        'what is built twice comes out the same; every page, and many kills; the image on a PC, from its firmware on',
+      about: "reproducible builds, firmware, PXE, other workstations, and readers' mistakes",
     },
-    FILES.slow,
+    SLOW,
   ),
-  unitSuite(
-    {
-      name: 'network',
-      scope: 'full',
-      minutes: 50,
-      about: 'machines start and are installed from the network',
-    },
-    FILES.network,
-  ),
-  workstationsSuite,
-  ...VOLUME_SUITES,
+  volumesSuite,
+  databasesSuite,
   threeSuite,
   byHandSuite,
   joiningSuite,
   workersSuite,
   modelsSuite,
-  pcSuite,
   exercisesSuite,
-  mistakesSuite,
   agedSuite,
   restoredSuite,
   badDaysSuite,
   rollingSuite,
   applicationsSuite,
   homeClusterSuite,
-  ...EDITION_SUITES,
+  editionsSuite,
+  olderEditionsSuite,
 ];

@@ -6,10 +6,10 @@ import type { Requirement } from '../../runner/publish/release/requirements.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { isLong } from './release.ts';
 import type { SuiteResult } from './run-suite.ts';
-import type { Counts, Suite } from './suite.ts';
+import { type Counts, type Suite, sumOf } from './suite.ts';
 
 /** Of a suite's failures. */
-const MOST_NAMED = 20;
+const MOST_NAMED = 50;
 
 const passInWords = (pass: Pass | undefined): string =>
   pass
@@ -22,10 +22,10 @@ export function listOf(suites: Suite[], requirements: Requirement[]): string {
   const passes = readPasses(CHECKOUT);
   return suites
     .map(suite => {
-      const { name, scope, about } = suite;
+      const { name, scope, about, parts } = suite;
       const due = requirements.some(one => one.suite === name && !one.isMet) ? ', due for the release' : '';
       const passed = isLong(suite) || due ? ` (last passed: ${passInWords(passes[name])}${due})` : '';
-      return `${name.padEnd(14)} ${scope.padEnd(5)}  ${about}${passed}\n`;
+      return `${name.padEnd(14)} ${scope.padEnd(5)}  ${about}${passed}\n${parts ? `${' '.repeat(22)}parts for --only: ${parts.join(', ')}\n` : ''}`;
     })
     .join('');
 }
@@ -36,8 +36,7 @@ export function dueOf(suites: Suite[]): string {
   return `The release still needs about ${time}: ${suites.map(({ name }) => name).join(', ')}\n`;
 }
 
-const inWords = ({ passed, failed, skipped }: Counts): string =>
-  `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
+const inWords = ({ passed, failed }: Counts): string => `${passed} passed, ${failed} failed`;
 
 /** The last line is read by continuous integration: `N passed, N failed`. */
 export function summaryOf(results: SuiteResult[]): string {
@@ -45,6 +44,5 @@ export function summaryOf(results: SuiteResult[]): string {
     `${styleText(counts.failed > 0 ? 'red' : 'green', `${name.padEnd(14)} ${inWords(counts)}`)}  ${styleText('dim', duration(durationMs))}`,
     ...failures.slice(0, MOST_NAMED).map(line => `  ${line}`),
   ]);
-  const sum = (key: keyof Counts) => results.reduce((total, result) => total + result[key], 0);
-  return `\n${lines.join('\n')}\n\n${inWords({ passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped') })}\n`;
+  return `\n${lines.join('\n')}\n\n${inWords(sumOf(...results))}\n`;
 }

@@ -21,7 +21,7 @@ export function testFiles(patterns: string[]): string[] {
   return globSync(include, { cwd: CHECKOUT, exclude }).sort();
 }
 
-/** A suite of `*.test.ts` files. In the scope `full`, it also runs the tests that these files skip as too slow. */
+/** A suite or part of `*.test.ts` files. In the scope `full`, it also runs the tests that these files skip as too slow. */
 export const unitSuite = (suite: Omit<Suite, 'run' | 'matches'>, files: string[]): Suite => ({
   ...suite,
   matches: filter => files.some(file => file.includes(filter)),

@@ -3,15 +3,14 @@
 import { duration } from '../../base/duration.ts';
 import { type BookLab, type Ended, inBookLab } from '../book/book-lab.ts';
 import { holds } from '../book/trial.ts';
-import type { Counts, Suite } from '../harness/suite.ts';
+import type { Counts, Part } from '../harness/suite.ts';
 import { MISTAKES } from './all.ts';
 import { type Mistake, tryMistake } from './mistake.ts';
 
 const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
-export const mistakesSuite: Suite = {
+export const mistakesSuite: Part = {
   name: 'mistakes',
-  scope: 'full',
   minutes: 35,
   about: 'what readers do wrong gives a message, and the table "What can go wrong" has the fix',
   matches: filter => MISTAKES.some(isAsked(filter)),
@@ -26,7 +25,7 @@ const isAsked =
 
 /** From chapter to chapter: mistakes are made when the lab has come to the end of one. */
 async function all(lab: BookLab, chosen: Mistake[], signal: AbortSignal): Promise<Counts> {
-  const counts: Counts = { passed: 0, failed: 0, skipped: 0 };
+  const counts: Counts = { passed: 0, failed: 0 };
   const place = ({ chapter, after = chapter }: Mistake): string => after;
   const chapters = [...new Set(chosen.map(place))];
   orThrow(await lab.begin());

@@ -13,7 +13,12 @@ const step = z.object({
   uses: z.string().optional(),
   with: z.record(z.string(), z.unknown()).optional(),
 });
-const job = z.object({ permissions, 'timeout-minutes': z.number().max(360), steps: z.array(step) });
+const job = z.object({
+  permissions,
+  'timeout-minutes': z.number().max(360),
+  strategy: z.object({ matrix: z.record(z.string(), z.string().or(z.array(z.string()))) }).optional(),
+  steps: z.array(step),
+});
 const workflow = z.object({
   on: z.record(z.string(), z.unknown()),
   permissions,

@@ -48,7 +48,7 @@ export async function searchSecrets(paths: StatePaths, watch: ArgvWatch, more: s
     );
     const failed = results.filter(clean => !clean).length + (blind.length > 0 ? 1 : 0);
     for (const name of blind) process.stdout.write(`✘ the search does not even find ${name} where it lies\n`);
-    return { passed: results.length + 1 - failed, failed, skipped: 0 };
+    return { passed: results.length + 1 - failed, failed };
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }

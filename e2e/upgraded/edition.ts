@@ -5,7 +5,7 @@ import { execaSync } from 'execa';
 import { CHECKOUT } from '../../runner/state.ts';
 
 export interface Edition {
-  /** Of its suite, and of the tag that a shallow clone fetches. CHANGELOG.md lists the editions. */
+  /** For `kfs test --only`, and for the tag that a shallow clone fetches. CHANGELOG.md lists the editions. */
   name: string;
   /** In full, because git fetches no abbreviated one. */
   commit: string;
@@ -18,6 +18,7 @@ export interface Edition {
   adapt?(folder: string): void;
 }
 
+/** The newest first. */
 export const EDITIONS: Edition[] = [
   // It had no trash, and its certificates expired after a year.
   {

@@ -8,7 +8,8 @@ import { CHECKOUT } from '../../runner/state.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import { joinWithRunner } from '../book/power-on.ts';
 import { shortestWay } from '../book/shortest-way.ts';
-import { failure, type Suite } from '../harness/suite.ts';
+import { suiteOf } from '../harness/parts.ts';
+import { failure, type Part } from '../harness/suite.ts';
 import { lacking, succeeded, type TestCluster, type Trials, tryInOrder } from '../living/trials.ts';
 import { cacheIsFreed } from './cache.ts';
 import { EDITIONS, type Edition, unpack, whyAbsent } from './edition.ts';
@@ -26,18 +27,37 @@ const stepsFor = async (machines: number, book = CHECKOUT): Promise<string[]> =>
 /** An upgrade builds no new image or stick, and the greeting still names the earlier checkout. */
 const OF_THE_CHECKOUT = ['first-step', 'os-image', 'os-stick'];
 
-export const EDITION_SUITES: Suite[] = EDITIONS.map(edition => ({
-  name: edition.name,
-  scope: 'full',
-  minutes: edition.minutes,
-  about: `a cluster of ${edition.commit.slice(0, 7)} keeps its data through kfs upgrade`,
-  matches: filter => edition.commit.startsWith(filter),
-  async run(context) {
-    const absent = whyAbsent(edition);
-    if (absent) return failure(`didn't run: ${absent}`);
-    return inBookLab('upgraded', lab => tryInOrder(trialsOf(edition, context.full), lab, context))(context);
+/** Only this one gives the migration steps something to do, and only on several machines. */
+const MIGRATED = EDITIONS.find(({ name }) => name === 'second-edition')!;
+const [PREVIOUS, ...OLDER] = EDITIONS.filter(edition => edition !== MIGRATED);
+
+export const editionsSuite = suiteOf(
+  {
+    name: 'editions',
+    scope: 'full',
+    about: 'clusters of the previous release, and of the second edition on three machines, are upgraded',
   },
-}));
+  [partOf(PREVIOUS!), { ...partOf(MIGRATED, true), minutes: 90 }],
+);
+
+export const olderEditionsSuite = suiteOf(
+  { name: 'older-editions', scope: 'full', about: 'clusters of the other editions are upgraded' },
+  OLDER.map(edition => partOf(edition)),
+);
+
+function partOf(edition: Edition, alwaysFull = false): Part {
+  return {
+    name: edition.name,
+    minutes: edition.minutes,
+    about: `a cluster of ${edition.commit.slice(0, 7)} keeps its data through kfs upgrade`,
+    async run(context) {
+      const absent = whyAbsent(edition);
+      if (absent) return failure(`didn't run: ${absent}`);
+      const trials = trialsOf(edition, alwaysFull || context.full);
+      return inBookLab('upgraded', lab => tryInOrder(trials, lab, context))(context);
+    },
+  };
+}
 
 function trialsOf(edition: Edition, full = false): Trials {
   const before = full ? edition.machines : 1;

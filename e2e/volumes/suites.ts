@@ -9,7 +9,8 @@ import { figure } from '../book/figures.ts';
 import { whileWriting } from '../book/growing.ts';
 import { addMachines, joinWithRunner } from '../book/power-on.ts';
 import { holds } from '../book/trial.ts';
-import { type Counts, failure, runCommand, type Suite } from '../harness/suite.ts';
+import { suiteOf } from '../harness/parts.ts';
+import { type Counts, failure, type Part, runCommand, type Suite } from '../harness/suite.ts';
 import { describe, judge } from './ginkgo.ts';
 import { race } from './racing.ts';
 
@@ -73,50 +74,57 @@ const ginkgoSuite = (name: string, file: string): Suite['run'] =>
     STORAGE,
   );
 
-export const VOLUME_SUITES: Suite[] = [
+const PARTS: Part[] = [
   {
     name: 'csi-sanity',
-    scope: 'full',
     minutes: 40,
     about: "the driver for block devices against the CSI specification's own tests",
     run: ginkgoSuite('csi-sanity', 'sanity.sh'),
   },
   {
     name: 'csi-storage',
-    scope: 'full',
     minutes: 80,
     about:
       "Kubernetes' external storage tests for the class block, with snapshots, clones, growth, and fsGroup",
     run: ginkgoSuite('csi-storage', 'external.sh'),
   },
   {
-    name: 'volumes',
-    scope: 'full',
+    name: 'failures',
     minutes: 60,
     about: 'the class block with a killed driver, a damaged volume, a full pool, and a shutdown; its figures',
     run: onCluster('volumes', (state, { signal }) => trialsOf('trials.sh', TRIALS, state, signal), STORAGE),
   },
-  {
-    name: 'databases',
-    scope: 'full',
-    minutes: 155,
-    about:
-      'a cluster grows, and PostgreSQL and SQLite keep every commit through five failures and the removal of their machine',
-    run: onCluster('databases', (state, { signal, output }) => [
-      () => addMachines(state, ['2'], [], signal),
-      () =>
-        whileWriting(state, figure(output, 'growing'), () =>
-          runBook(state, ['--to', GROWN, '--prove', '--destroy', 'n2', 'n3'], signal),
-        ),
-      () => runBook(state, ['--from', GROWN, '--to', 'scale-ledger-leaves', '--prove'], signal),
-      () => neverTwoMounts(state, signal),
-      ...trialsOf('databases.sh', FAULTS, state, signal),
-      () => addMachines(state, ['roles=storage+node'], [], signal),
-      () => joinWithRunner(state, ['n4'], signal),
-      () => assignAddresses(state, ['n1', 'n2', 'n3'], signal),
-      // Last, because `kfs lab up` refuses a plan with fewer machines while the lab runs.
-      ...trialsOf('databases.sh', REMOVAL, state, signal),
-      () => runBook(state, ['scale-members', '--force'], signal),
-    ]),
-  },
 ];
+
+export const volumesSuite = suiteOf(
+  {
+    name: 'volumes',
+    scope: 'full',
+    about: "the class block passes Kubernetes' own tests, and our fault injection",
+  },
+  PARTS,
+);
+
+export const databasesSuite: Suite = {
+  name: 'databases',
+  scope: 'full',
+  minutes: 155,
+  about:
+    'a cluster grows, and PostgreSQL and SQLite keep every commit through five failures and the removal of their machine',
+  run: onCluster('databases', (state, { signal, output }) => [
+    () => addMachines(state, ['2'], [], signal),
+    () =>
+      whileWriting(state, figure(output, 'growing'), () =>
+        runBook(state, ['--to', GROWN, '--prove', '--destroy', 'n2', 'n3'], signal),
+      ),
+    () => runBook(state, ['--from', GROWN, '--to', 'scale-ledger-leaves', '--prove'], signal),
+    () => neverTwoMounts(state, signal),
+    ...trialsOf('databases.sh', FAULTS, state, signal),
+    () => addMachines(state, ['roles=storage+node'], [], signal),
+    () => joinWithRunner(state, ['n4'], signal),
+    () => assignAddresses(state, ['n1', 'n2', 'n3'], signal),
+    // Last, because `kfs lab up` refuses a plan with fewer machines while the lab runs.
+    ...trialsOf('databases.sh', REMOVAL, state, signal),
+    () => runBook(state, ['scale-members', '--force'], signal),
+  ]),
+};

@@ -10,14 +10,10 @@ const writtenSchema = z.strictObject({
   title: z.string(),
   tests: z.string(),
   untried: z.string().optional(),
-  /** The one edition for which an earlier pass is enough. */
-  carriedTo: z.string().optional(),
 });
 
 export interface Requirement extends z.infer<typeof writtenSchema> {
   lastPass: Pass | undefined;
-  /** The last pass is an earlier edition's, and counts for this one. */
-  isCarried: boolean;
   isMet: boolean;
 }
 
@@ -29,9 +25,6 @@ export function requirementsOf(checkout: string): Requirement[] {
   const [passes, edition] = [readPasses(checkout), editionOf(checkout)];
   return written.map(one => {
     const lastPass = passes[one.suite];
-    const hasPassed = edition !== undefined && lastPass?.edition === edition;
-    const isCarried =
-      !hasPassed && lastPass !== undefined && edition !== undefined && one.carriedTo === edition;
-    return { ...one, lastPass, isCarried, isMet: hasPassed || isCarried };
+    return { ...one, lastPass, isMet: edition !== undefined && lastPass?.edition === edition };
   });
 }

@@ -1,7 +1,7 @@
 /** The lab that is made ready behind the book, as the page tells of it. Its messages are laid on the runner's own wire. */
 
 import type { Page } from '@playwright/test';
-import type { LabPreparation } from '../runner/protocol/messages.ts';
+import type { LabPreparation } from '../cluster/services/messages.ts';
 import type { BookRunner } from './support/runner.ts';
 import { expect, expectAccessible, test } from './support/test.ts';
 

@@ -32,6 +32,12 @@ export type Contents = 'location' | 'build' | 'count' | 'sites' | 'machines';
 export const followsMachines = (contents: Contents | undefined): boolean =>
   contents === 'machines' || contents === 'count';
 
+/** Those of the fields that the plan neither has nor declines with `none`. */
+export const undecidedOf = <Field extends string>(
+  plan: Pick<Plan, 'declined'>,
+  fields: readonly Field[],
+): Field[] => fields.filter(name => Reflect.get(plan, name) === undefined && !plan.declined?.includes(name));
+
 /** Whether every machine is the lab's, so that nothing on them is worth keeping. */
 export const ofLab = (plan: Pick<Plan, 'machines'> | null): boolean =>
   plan?.machines.every(({ power }) => power === 'lab') ?? false;

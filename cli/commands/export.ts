@@ -2,7 +2,7 @@
 import { join, relative, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
-import { environmentFor } from '../../cluster/plan/environment.ts';
+import { environmentFor, renderEnv } from '../../cluster/plan/environment.ts';
 import { loadPlanIfAny } from '../../cluster/plan/load.ts';
 import { ofLab } from '../../cluster/plan/plan.ts';
 import type { Chapter, Manifest, Step } from '../../runner/book/manifest.ts';
@@ -51,6 +51,7 @@ async function exportBook(
   const source = {
     steps: manifest.steps.filter(step => !step.asked && (!step.labOnly || ofLab(plan))),
     subjectsOf: (step: Step): string[] => subjectsOfStep(step, plan),
+    renderEnv,
     environment: ({ on }: { on: string }, subject: string) =>
       environmentFor(plan, paths, subject, {
         checkout: BOOK_FOLDER,

@@ -1,7 +1,7 @@
 /** The preparation of the lab on the terminal: a line that changes; plain lines, seldom, where there is no terminal. */
 
 import { duration } from '../../base/duration.ts';
-import type { LabPreparation } from '../../runner/protocol/messages.ts';
+import type { LabPreparation } from '../../cluster/services/messages.ts';
 
 const REST = 10_000;
 

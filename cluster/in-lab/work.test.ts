@@ -14,6 +14,7 @@ import { closedLab, noLab } from '../../lab/testing/support.ts';
 import { addressOf, Visitor } from '../../runner/server/testing/visitor.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { takeLock } from '../../software/builder/cache.ts';
+import type { ClusterState } from '../services/messages.ts';
 import type { LabPreparation } from './messages.ts';
 
 const run = promisify(execFile);
@@ -21,8 +22,8 @@ const KFS = join(CHECKOUT, 'cli', 'main.ts');
 
 /** Everything that a page has been told of the lab. */
 const heardOfLab = (page: Visitor): (LabPreparation | null)[] =>
-  page.messages.flatMap(message =>
-    message.type === 'lab' ? [message.lab] : message.type === 'welcome' && message.lab ? [message.lab] : [],
+  (page.messages as ({ type: string } & Partial<ClusterState>)[]).flatMap(({ type, lab = null }) =>
+    type === 'lab' || lab ? [lab] : [],
   );
 const until = (page: Visitor, state: LabPreparation['state']) =>
   page.until(() => heardOfLab(page).find(lab => lab?.state === state));
@@ -87,7 +88,11 @@ describe('the lab behind the book', { skip: noLab, timeout: 1_800_000 }, () => {
     );
     assert.deepEqual(taken.type === 'book' && taken.plan?.machines.map(({ name }) => name), ['n1']);
     const later = new Visitor(addressOf(JSON.parse(await readFile(join(state, 'server.json'), 'utf8')).url));
-    assert.equal((await later.enter()).lab, null, 'a page that comes later has nothing to wait for');
+    assert.equal(
+      Reflect.get(await later.enter(), 'lab'),
+      null,
+      'a page that comes later has nothing to wait for',
+    );
     assert.equal((await later.ask({ type: 'lab.retry' })).reason, 'refused');
     assert.equal(await isUp(), true);
     assert.equal(await end(), 0);

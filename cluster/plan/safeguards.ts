@@ -1,5 +1,7 @@
 /** Backups and alerts, about which a plan must decide: it names a place for them, or says `none`. Without Node. */
 
+import { undecidedOf } from '../../runner/plan.ts';
+
 export const SAFEGUARDS = ['backup', 'alerts'] as const;
 export type Safeguard = (typeof SAFEGUARDS)[number];
 
@@ -20,5 +22,4 @@ export function withoutDeclined(written: unknown): { data: unknown; declined: Sa
 
 type Decided = { [Name in Safeguard]?: unknown } & { declined?: Safeguard[] };
 
-export const undecidedIn = (plan: Decided): Safeguard[] =>
-  SAFEGUARDS.filter(name => plan[name] === undefined && !plan.declined?.includes(name));
+export const undecidedIn = (plan: Decided): Safeguard[] => undecidedOf(plan, SAFEGUARDS);

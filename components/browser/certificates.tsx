@@ -1,5 +1,5 @@
 /** Every certificate that `kfs pki` made, as the files say it themselves. */
-import type { CertificateSummary } from '../../runner/protocol/messages.ts';
+import type { CertificateSummary } from '../../cluster/services/messages.ts';
 import { store, useAnswer } from './runner.ts';
 
 export default function Certificates() {

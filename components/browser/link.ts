@@ -2,16 +2,14 @@
  * The one connection of this page to the runner. Requests fail at once while it is down: nothing is queued, so
  * that coming back never starts a command. What is followed is joined again where it was.
  */
+
+import type { AskType, Question, Replies, ServerMessage } from '../../cluster/services/messages.ts';
 import { decodeFrame, encodeFrame, FRAME } from '../../runner/protocol/frames.ts';
 import {
-  type AskType,
   CLOSE,
   type ClientMessage,
   HELLO_PATH,
-  type Question,
   type Refusal,
-  type Replies,
-  type ServerMessage,
   SOCKET_PATH,
   SUBPROTOCOL,
   TOKEN_PREFIX,

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import { duration } from '../../base/duration.ts';
-import type { LabPreparation } from '../../runner/protocol/messages.ts';
+import type { LabPreparation } from '../../cluster/services/messages.ts';
 import { ask, store } from './runner.ts';
 import { isPageOld, isPlanBroken, type State } from './state.ts';
 import { storedToken } from './token.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { PlanEdit, PlanView } from '../../runner/protocol/messages.ts';
-import { placeEdits } from '../../runner/server/place-edits.ts';
+import type { PlanEdit, PlanView } from '../../cluster/services/messages.ts';
+import { placeEdits } from '../../cluster/services/place-edits.ts';
 import { conflictOf, type Draft, editsOf, NO_DRAFT, rebased, withEdit } from './plan-draft.ts';
 
 const viewOf = (names: string[], draft = NO_DRAFT) => {

@@ -1,5 +1,5 @@
 /** The reader's unsaved changes to the plan, and the file on which they were made. Pure. */
-import type { PlanEdit, PlanValue, PlanView } from '../../runner/protocol/messages.ts';
+import type { PlanEdit, PlanValue, PlanView } from '../../cluster/services/messages.ts';
 import { labelOf } from './plan-edits.ts';
 
 export interface Draft {

@@ -1,5 +1,5 @@
 /** The plan's fields as the form reads and names them. Pure. */
-import type { PlanValue } from '../../runner/protocol/messages.ts';
+import type { PlanValue } from '../../cluster/services/messages.ts';
 
 export type Path = (string | number)[];
 

@@ -1,6 +1,6 @@
 /** One field of the plan's form: label, explanation from the schema, the problem with it below. */
 import { useId } from 'preact/hooks';
-import type { PlanProblem, PlanSchema, PlanValue } from '../../runner/protocol/messages.ts';
+import type { PlanProblem, PlanSchema, PlanValue } from '../../cluster/services/messages.ts';
 import { labelOf, listOf, type Path } from './plan-edits.ts';
 import { VERBATIM, withCode } from './ui.tsx';
 import { withNext } from './words.ts';

@@ -1,5 +1,5 @@
 /** The fields of the plan's form, which follow from its schema. */
-import type { PlanEdit, PlanSchema, PlanValue, PlanView } from '../../runner/protocol/messages.ts';
+import type { PlanEdit, PlanSchema, PlanValue, PlanView } from '../../cluster/services/messages.ts';
 import { announce } from './announce.ts';
 import { type Draft, editsOf, keyOf } from './plan-draft.ts';
 import { labelOf, type Path, valueAt } from './plan-edits.ts';

@@ -1,6 +1,7 @@
 /** Fills a machine's fields in the plan's form from its report. The runner reads the report and chooses the disks. */
 import { useId, useRef, useState } from 'preact/hooks';
-import { MAX_MESSAGE, type Replies } from '../../runner/protocol/messages.ts';
+import type { Replies } from '../../cluster/services/messages.ts';
+import { MAX_MESSAGE } from '../../runner/protocol/messages.ts';
 import { ask } from './runner.ts';
 import { Button, VERBATIM, withCode } from './ui.tsx';
 

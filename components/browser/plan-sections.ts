@@ -1,5 +1,5 @@
 /** The sections of the plan's form. They follow from the schema, so that a new field appears by itself. */
-import type { PlanSchema } from '../../runner/protocol/messages.ts';
+import type { PlanSchema } from '../../cluster/services/messages.ts';
 import { labelOf, type Path } from './plan-edits.ts';
 
 export interface Section {

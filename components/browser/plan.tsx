@@ -3,7 +3,7 @@
  * messages as `kfs plan check`, and the finished steps that a change would make stale, before anything is saved.
  */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { PlanView } from '../../runner/protocol/messages.ts';
+import type { PlanView } from '../../cluster/services/messages.ts';
 import { announce } from './announce.ts';
 import { conflictOf, type Draft, editsOf, NO_DRAFT, rebased, withEdit } from './plan-draft.ts';
 import { labelOf, valueAt } from './plan-edits.ts';

@@ -1,7 +1,7 @@
 /** This page's runner: its state as a signal, and the ways to ask it. */
 import { computed, signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
-import type { AskType, Question, Replies } from '../../runner/protocol/messages.ts';
+import type { AskType, Question, Replies } from '../../cluster/services/messages.ts';
 import { announce } from './announce.ts';
 import { Link, RefusedError } from './link.ts';
 import { firstState, reduce } from './state.ts';

@@ -1,16 +1,11 @@
 /** All that a page knows of the runner, as one value, and how a message changes it. Pure. */
-import type {
-  BookInfo,
-  CellView,
-  RunnerState,
-  ServerMessage,
-  StepInfo,
-} from '../../runner/protocol/messages.ts';
+import type { ClusterState, ServerMessage } from '../../cluster/services/messages.ts';
+import type { BookInfo, CellView, RunnerState, StepInfo } from '../../runner/protocol/messages.ts';
 
 /** `on`: the welcome has come. `waiting`: it was lost, or is not there yet; tried again. The rest is final. */
 export type LinkState = 'connecting' | 'on' | 'waiting' | 'token-wrong' | 'outdated' | 'no-runner';
 
-export interface State extends Omit<RunnerState, 'book' | 'cells'> {
+export interface State extends Omit<RunnerState, 'book' | 'cells'>, ClusterState {
   link: LinkState;
   /** The digest of the book that this page was built from. */
   shown: string;

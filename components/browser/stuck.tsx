@@ -1,5 +1,5 @@
 /** Lists the machines whose joining gets no further: at which step, why, and since when. Empty while there are none. */
-import type { StuckMachine } from '../../runner/protocol/messages.ts';
+import type { StuckMachine } from '../../cluster/services/messages.ts';
 import { ask, store, useAnswer } from './runner.ts';
 import { stepHref } from './state.ts';
 import { Button, withCode } from './ui.tsx';

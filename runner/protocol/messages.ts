@@ -2,37 +2,18 @@
  * What page and server say to each other. THIS FILE IS IMPORTED IN BOTH SERVER- AND BROWSER-SIDE CODE: types
  * and constants only. The server parses what it receives (`parse.ts`); the page trusts its own server.
  *
- * The page sends ids, digests, input bytes, sizes and fields of the plan, and never shell text. Every message
+ * The page sends ids, digests, input bytes, and sizes, and never shell text. Every message
  * with a `request` number is answered once, by `reply` or by `refused`.
  */
 
 import type { ErrorCode } from '../../base/errors.ts';
-import type { LabPreparation, LabSwitch } from '../../cluster/in-lab/messages.ts';
-import type { ExplainedMachine } from '../../cluster/observe/explain/model/model.ts';
-import type { Health, PodReport } from '../../cluster/observe/health/model.ts';
-import type { LiveTrace } from '../../cluster/observe/trace/model.ts';
-import type { CertificateSummary } from '../../cluster/pki/summary.ts';
 import type { Span, StepKind, Trouble } from '../book/manifest.ts';
 import type { JournalEvent, Outcome, RunMode } from '../events.ts';
-import type {
-  BookInfo,
-  CellView,
-  PlanEdit,
-  PlanInfo,
-  PlanValue,
-  PlanView,
-  RunInfo,
-  SeriesInfo,
-  ShellInfo,
-  SiteInfo,
-} from './views.ts';
+import type { BookInfo, CellView, PlanInfo, RunInfo, SeriesInfo, ShellInfo, SiteInfo } from './views.ts';
 
-export type * from '../../cluster/in-lab/messages.ts';
-export type * from '../../cluster/observe/health/model.ts';
-export type * from '../../cluster/observe/trace/model.ts';
 export type { Cell, CellStatus, JournalEvent, Outcome, RunMode } from '../events.ts';
 export type * from './views.ts';
-export type { CertificateSummary, Span, StepKind, Trouble };
+export type { Span, StepKind, Trouble };
 
 /** Raised when an older page could not understand the server, or the other way round. */
 export const VERSION = 2;
@@ -124,24 +105,8 @@ export type ClientMessage =
   /** Chooses the reader's route. */
   | { type: 'route'; request: number; name: string }
   | { type: 'runs'; request: number; step: string; subject: string }
-  | { type: 'plan.view'; request: number; edits: PlanEdit[] }
-  /** The fields that follow from a machine's report. `erase` has the serial numbers that the reader has confirmed. */
-  | { type: 'plan.report'; request: number; text: string; erase: string }
-  | { type: 'plan.save'; request: number; edits: PlanEdit[]; digest: string }
-  | { type: 'certificates'; request: number }
-  | { type: 'explain'; request: number; machine: string }
-  /** How many machines may join that the plan doesn't have; with `count`, so many more during the next hour. */
-  | { type: 'newcomers'; request: number; count?: number }
-  | { type: 'stuck'; request: number; retry?: boolean }
-  /** The runner asks the machines only as long as a page keeps sending this. */
-  | { type: 'health'; request: number }
-  | { type: 'trace'; request: number; action: 'look' | 'start' | 'stop' }
-  | { type: 'pod'; request: number; namespace: string; name: string }
   /** Asks whether the runner is still there. */
-  | { type: 'ping'; request: number }
-  | { type: 'lab.switch'; request: number; machine: string; action: LabSwitch }
-  /** Prepares the lab again after it failed. */
-  | { type: 'lab.retry'; request: number };
+  | { type: 'ping'; request: number };
 
 /** What `reply.value` holds, by the type that was asked. */
 export interface Replies {
@@ -149,7 +114,6 @@ export interface Replies {
   series: { id: number };
   'series.check': { id: number };
   'series.preview': { destroying: { step: string; subject: string; destroys: string }[] };
-  stuck: { machines: StuckMachine[] };
   'series.stop': null;
   stop: null;
   hands: null;
@@ -163,21 +127,7 @@ export interface Replies {
   'run.troubles': { troubles: Trouble[] };
   route: null;
   runs: { runs: RunInfo[] };
-  'plan.view': PlanView;
-  /** `notes` say why these disks were chosen. */
-  'plan.report': { fields: Record<string, PlanValue | null>; notes: string[] };
-  'plan.save': PlanView;
-  certificates: { certificates: CertificateSummary[]; folder: string };
-  explain: ExplainedMachine;
-  /** `until`: ISO 8601. `serving`: machines are welcome, and the service that starts them runs. */
-  newcomers: { left: number; until: string; serving: boolean };
-  /** null while there is no plan. */
-  health: Health | null;
-  pod: PodReport;
   ping: null;
-  trace: LiveTrace;
-  'lab.switch': null;
-  'lab.retry': null;
 }
 export type Ask = Extract<ClientMessage, { request: number }>;
 export type AskType = Ask['type'];
@@ -201,8 +151,6 @@ export interface RunnerState extends BookState {
   server: string;
   series: SeriesInfo | null;
   shells: ShellInfo[];
-  /** While a lab is made ready, or has failed to be. */
-  lab: LabPreparation | null;
   site: SiteInfo | null;
 }
 
@@ -213,7 +161,6 @@ export type ServerMessage =
   | { type: 'event'; event: JournalEvent; cell?: CellView }
   | { type: 'series'; series: SeriesInfo | null }
   | { type: 'shells'; shells: ShellInfo[] }
-  | { type: 'lab'; lab: LabPreparation | null }
   | { type: 'site'; site: SiteInfo }
   | { type: 'ended'; stream: number; offset: number }
   | { type: 'reply'; request: number; value: unknown }
@@ -228,14 +175,4 @@ interface SeriesAsk {
   subjects?: string[];
   /** Digest of the book that the page shows. */
   book: string;
-}
-
-/** A machine whose joining gets no further. Times are ISO 8601. */
-export interface StuckMachine {
-  machine: string;
-  kind: 'failed' | 'stuck' | 'stopped';
-  cell?: { step: string; subject: string };
-  reason: string;
-  since: string;
-  retryAt?: string;
 }

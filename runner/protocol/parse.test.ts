@@ -50,17 +50,3 @@ test('input is accepted up to its limit and no output frame is taken from a page
   assert.equal(parseBinary(frame(FRAME.output, 1)).ok, false);
   assert.equal(parseBinary(new Uint8Array(3)).ok, false);
 });
-
-test('a deeply nested value is refused, and never thrown', () => {
-  const nested = (depth: number, open: string, close: string) =>
-    parseText(
-      `{"type":"plan.view","request":1,"edits":[{"path":["name"],"value":${open.repeat(depth)}1${close.repeat(depth)}}]}`,
-    );
-  for (const [open, close] of [
-    ['[', ']'],
-    ['{"a":', '}'],
-  ] as const) {
-    assert.ok(nested(4, open, close).ok);
-    assert.partialDeepStrictEqual(nested(50_000, open, close), { ok: false, request: 1 });
-  }
-});

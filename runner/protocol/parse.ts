@@ -1,12 +1,11 @@
 /** The receiver's side of the protocol: what a page sends is parsed, never believed. Server only (zod). */
 import { z } from 'zod';
 import { decodeFrame, FRAME } from './frames.ts';
-import { type ClientMessage, MAX_INPUT, type PlanValue } from './messages.ts';
+import { type ClientMessage, MAX_INPUT } from './messages.ts';
 
 /** Ids of steps and runs, names of machines, slugs: nothing that a shell or a path could misread. */
-const name = z.string().regex(/^(?!.*\.\.)[A-Za-z0-9][A-Za-z0-9._:/+-]{0,199}$/);
-const objectName = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,252}$/);
-const digest = z.string().regex(/^[0-9a-f]{64}$/);
+export const name = z.string().regex(/^(?!.*\.\.)[A-Za-z0-9][A-Za-z0-9._:/+-]{0,199}$/);
+export const digest = z.string().regex(/^[0-9a-f]{64}$/);
 const selection = {
   what: z.array(name).max(500),
   to: name.optional(),
@@ -28,29 +27,7 @@ const size = z.strictObject({ columns: z.int().min(1).max(1000), rows: z.int().m
 const words = z.string().max(200);
 const began = z.boolean().optional();
 
-/** As deep as the longest path. Without a limit, a small message could overflow the stack. */
-const MAX_DEPTH = 8;
-
-function planValue(depth: number): z.ZodType<PlanValue> {
-  const scalar = z.union([z.string().max(1000), z.number(), z.boolean()]);
-  if (depth === 0) return scalar;
-  const inner = planValue(depth - 1);
-  return z.union([scalar, z.array(inner).max(500), z.record(z.string().max(100), inner)]);
-}
-
-const edits = z
-  .array(
-    z.strictObject({
-      path: z
-        .array(z.union([z.string().max(100), z.strictObject({ item: z.string().max(1000) })]))
-        .min(1)
-        .max(MAX_DEPTH),
-      value: planValue(MAX_DEPTH).nullable(),
-    }),
-  )
-  .max(500);
-
-const asked = <T extends string, S extends z.core.$ZodLooseShape>(type: T, shape: S) =>
+export const asked = <T extends string, S extends z.core.$ZodLooseShape>(type: T, shape: S) =>
   z.strictObject({ type: z.literal(type), request, ...shape });
 
 const client = z.discriminatedUnion('type', [
@@ -82,19 +59,7 @@ const client = z.discriminatedUnion('type', [
   asked('run.troubles', { run: name }),
   asked('route', { name }),
   asked('runs', { step: name, subject: name }),
-  asked('plan.view', { edits }),
-  asked('plan.report', { text: z.string(), erase: z.string() }),
-  asked('plan.save', { edits, digest: z.union([digest, z.literal('')]) }),
-  asked('certificates', {}),
-  asked('explain', { machine: name }),
-  asked('stuck', { retry: z.boolean().optional() }),
-  asked('newcomers', { count: z.int().min(0).max(99).optional() }),
-  asked('health', {}),
-  asked('pod', { namespace: objectName, name: objectName }),
   asked('ping', {}),
-  asked('trace', { action: z.enum(['look', 'start', 'stop']) }),
-  asked('lab.switch', { machine: name, action: z.enum(['cut', 'on', 'thaw', 'unplug', 'plug']) }),
-  asked('lab.retry', {}),
 ]);
 
 export type Parsed =
@@ -103,15 +68,17 @@ export type Parsed =
   | { ok: true; input: { stream: number; bytes: Uint8Array; asked?: number } }
   | { ok: false; request?: number; problem: string };
 
-/** A text message. */
-export function parseText(text: string): Parsed {
+/** A text message. `further` has the forms of the requests that aren't the runner's own. */
+export function parseText(text: string, further: { type: string; schema: z.ZodType }[] = []): Parsed {
   let data: unknown;
   try {
     data = JSON.parse(text);
   } catch {
     return { ok: false, problem: 'not JSON' };
   }
-  const result = client.safeParse(data);
+  const { schema = client } =
+    further.find(({ type }) => type === (data as { type?: unknown } | null)?.type) ?? {};
+  const result = schema.safeParse(data);
   if (result.success) return { ok: true, message: result.data as ClientMessage };
   const of = z.object({ request }).safeParse(data);
   const issue = result.error.issues[0];

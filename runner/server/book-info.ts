@@ -1,8 +1,7 @@
 /** The manifest and the plan as the page needs them: without texts, which it has, and without paths. */
 
-import { ofLab, type Plan } from '../../cluster/plan/plan.ts';
-import { undecidedIn } from '../../cluster/plan/safeguards.ts';
 import type { Manifest, Step } from '../book/manifest.ts';
+import { ofLab, type Plan, undecidedOf } from '../plan.ts';
 import type { BookInfo, PlanInfo, StepInfo } from '../protocol/messages.ts';
 
 export function bookInfo(manifest: Manifest): BookInfo {
@@ -54,8 +53,9 @@ function stepInfo(step: Step): StepInfo {
   };
 }
 
-export function planInfo(plan: Plan | null): PlanInfo | null {
+export function planInfo(plan: Plan | null, { routes = [] }: Manifest): PlanInfo | null {
   if (!plan) return null;
   const machines = plan.machines.map(({ name, address, roles }) => ({ name, address, roles }));
-  return { name: plan.name, machines, lab: ofLab(plan), undecided: undecidedIn(plan) };
+  const needed = [...new Set(routes.flatMap(({ needs = [] }) => needs))];
+  return { name: plan.name, machines, lab: ofLab(plan), undecided: undecidedOf(plan, needed) };
 }

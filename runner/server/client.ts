@@ -74,7 +74,7 @@ export class Client implements Page, Outlet, Asker {
   }
 
   #receive(data: Buffer, binary: boolean): void {
-    const parsed = binary ? parseBinary(data) : parseText(data.toString());
+    const parsed = binary ? parseBinary(data) : parseText(data.toString(), this.hub.further?.questions);
     if (!parsed.ok) this.#refuseMalformed(parsed);
     else if (!this.#greeted) this.#greet(parsed);
     else if ('input' in parsed) this.#input(parsed.input);

@@ -2,8 +2,8 @@
  * What all pages see at once: the runner's events, the cells that changed by them, the series and the shells.
  * One subscription to the runner, many pages.
  */
-import type { ClusterRunner } from '../../cluster/plan/for-runner.ts';
 import type { Cell, RunEvent } from '../events.ts';
+import type { Plan } from '../plan.ts';
 import {
   type BookState,
   type CellView,
@@ -13,10 +13,11 @@ import {
 } from '../protocol/messages.ts';
 import { keyOf } from '../run/cells/subjects.ts';
 import { chosenRoute } from '../run/chosen-route.ts';
+import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';
 import { bookInfo, planInfo } from './book-info.ts';
 import { cellView } from './cell-view.ts';
-import { LabService } from './lab-service.ts';
+import type { FurtherServices } from './further.ts';
 import { Refusals } from './refusals.ts';
 import { RunSource } from './run-source.ts';
 import { Runs } from './runs.ts';
@@ -32,13 +33,13 @@ export interface Page {
   send(message: ServerMessage): void;
 }
 
-export class Hub {
-  readonly runner: ClusterRunner;
+export class Hub<P extends Plan = Plan> {
+  readonly runner: Runner<P>;
   readonly server: string;
   readonly pages = new Set<Page>();
   readonly series: Series;
   readonly shells: Shells;
-  readonly lab: LabService;
+  readonly further: FurtherServices | undefined;
   readonly runs: Runs;
   readonly refusals = new Refusals(() => this.#compareSoon());
   planProblem: string | undefined;
@@ -51,13 +52,14 @@ export class Hub {
   #closed = false;
   #unsubscribe: () => void;
 
-  constructor(runner: ClusterRunner, server: string, paths: StatePaths) {
+  constructor(runner: Runner<P>, server: string, paths: StatePaths, further?: FurtherServices) {
     this.#paths = paths;
     this.runner = runner;
     this.server = server;
     this.series = new Series(runner, series => this.broadcast({ type: 'series', series }));
     this.shells = new Shells(runner, shells => this.broadcast({ type: 'shells', shells }));
-    this.lab = new LabService(lab => this.broadcast({ type: 'lab', lab }));
+    this.further = further;
+    further?.subscribe(message => this.broadcast(message as ServerMessage));
     this.runs = new Runs(paths);
     this.#waits = new Waits(runner, () => this.#compareSoon());
     this.#compare();
@@ -72,11 +74,11 @@ export class Hub {
     // Otherwise, a cell that changes back before the next comparison would stay as the new page has first seen it.
     this.#compare();
     return {
+      ...this.further?.state(),
       ...{ type: 'welcome', version: VERSION, server: this.server, ...this.#everything() },
       ...{
         series: this.series.shown(),
         shells: this.shells.list(),
-        lab: this.lab.now ?? null,
         site: this.#site,
       },
     };
@@ -119,7 +121,7 @@ export class Hub {
     const { runner } = this;
     return {
       book: bookInfo(runner.manifest()),
-      plan: planInfo(runner.plan()),
+      plan: planInfo(runner.plan(), runner.manifest()),
       planProblem: this.planProblem ?? null,
       route: chosenRoute(runner.manifest(), this.#paths)?.name ?? null,
       cells: this.#views(runner.cells()),

@@ -105,7 +105,7 @@ test('a message before hello, and another version, end the connection with their
   await using fixture = await serverFixture();
   const early = fixture.visit();
   await early.knocked();
-  early.say({ type: 'certificates', request: 1 });
+  early.say({ type: 'ping', request: 1 });
   assert.equal(await early.closed(), CLOSE.malformed);
   const old = fixture.visit();
   await old.knocked();

@@ -1,19 +1,14 @@
 /** Says that a machine is off or doesn't respond, in place of ssh's own words. */
 import { KfsError } from '../../base/errors.ts';
-import { labStates } from '../../cluster/in-lab/switches.ts';
-import { unplugged } from '../../cluster/observe/health/faults.ts';
-import type { Plan } from '../../cluster/plan/plan.ts';
-import type { StatePaths } from '../state.ts';
+import type { FurtherServices } from './further.ts';
 import { Refused } from './refused.ts';
 
 export async function reaching<T>(
-  paths: StatePaths,
-  plan: Plan | null,
+  further: Pick<FurtherServices, 'assertOn'> | undefined,
   name: string,
   work: () => Promise<T>,
 ): Promise<T> {
-  const off = plan && name !== 'workstation' && unplugged(name, (await labStates(paths, plan)).get(name));
-  if (off) throw new Refused('machine-unreachable', off.text, off.next);
+  if (name !== 'workstation') await further?.assertOn(name);
   try {
     return await work();
   } catch (error) {

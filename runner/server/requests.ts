@@ -10,18 +10,12 @@ import { environmentOf } from '../run/environment.ts';
 import type { Selection } from '../run/runner.ts';
 import { troublesOfRun } from '../run/troubles.ts';
 import type { StatePaths } from '../state.ts';
-import type { Certificates } from './certificates.ts';
-import type { ExplainService } from './explain-service.ts';
-import type { HealthService } from './health-service.ts';
 import type { Hub } from './hub.ts';
-import type { NewcomersService, StuckService } from './newcomers-service.ts';
-import type { PlanService } from './plan-service.ts';
 import { reaching } from './reaching.ts';
 import { Refused } from './refused.ts';
 import type { Runs } from './runs.ts';
 import { titleOf } from './series.ts';
 import type { Source } from './source.ts';
-import type { TraceService } from './trace-service.ts';
 
 /** How much of a failed run's output is compared with the tables. */
 const END_BYTES = 4096;
@@ -30,14 +24,7 @@ const END_BYTES = 4096;
 export interface Services {
   hub: Hub;
   paths: StatePaths;
-  plan: PlanService;
   runs: Runs;
-  certificates: Certificates;
-  explain: ExplainService;
-  newcomers: NewcomersService;
-  stuck: StuckService;
-  health: HealthService;
-  trace: TraceService;
 }
 
 /** The page that asks, as far as an answer needs it. */
@@ -52,6 +39,8 @@ type Answers = {
 };
 
 export function answer(services: Services, client: Asker, ask: Ask): unknown {
+  const further = services.hub.further?.questions.find(({ type }) => type === ask.type);
+  if (further) return further.answer(ask as never);
   const handler = ANSWERS[ask.type] as (services: Services, client: Asker, ask: Ask) => unknown;
   return handler(services, client, ask);
 }
@@ -130,7 +119,7 @@ const ANSWERS: Answers = {
     // Without a locale, readline takes the bytes of other letters for commands. sshd passes none on.
     const LANG = (machine === 'workstation' && process.env.LANG) || 'C.UTF-8';
     const open = () => hub.shells.open(machine, size, { LANG, ...env });
-    return { shell: await reaching(paths, hub.runner.plan(), machine, open) };
+    return { shell: await reaching(hub.further, machine, open) };
   },
 
   'shell.close': ({ hub }, _client, { shell }) => {
@@ -161,24 +150,7 @@ const ANSWERS: Answers = {
     return { runs: runs.of(step, subject) };
   },
 
-  'plan.view': ({ plan }, _client, { edits }) => plan.view(edits),
-  'plan.report': ({ plan }, _client, { text, erase }) => plan.report(text, erase),
-  'plan.save': ({ plan }, _client, { edits, digest }) => plan.save(edits, digest),
-  certificates: ({ certificates }) => certificates(),
-  explain: ({ hub, paths, explain }, _client, { machine }) =>
-    reaching(paths, hub.runner.plan(), machine, () => explain.look(machine)),
-  newcomers: ({ hub, newcomers }, _client, { count }) => newcomers(hub.runner.plan(), count),
-  stuck: ({ hub, stuck }, _client, { retry }) => stuck(hub.runner.plan(), retry),
-  health: ({ health }) => health.look(),
-  pod: ({ health }, _client, { namespace, name }) => health.pod(namespace, name),
   ping: () => null,
-  trace: ({ trace }, _client, { action }) => trace.answer(action),
-  'lab.switch': ({ health }, _client, { machine, action }) => health.press(machine, action),
-
-  'lab.retry': ({ hub }) => {
-    hub.lab.again();
-    return null;
-  },
 };
 
 /** The step, if the book has it, it is as the page shows it, and it has that subject. */

@@ -4,44 +4,46 @@ import { randomBytes } from 'node:crypto';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { KfsError } from '../../base/errors.ts';
-import type { ClusterRunner } from '../../cluster/plan/for-runner.ts';
+import type { Plan } from '../plan.ts';
+import type { Runner } from '../run/runner.ts';
 import type { StatePaths } from '../state.ts';
-import { certificatesOf } from './certificates.ts';
-import { ExplainService } from './explain-service.ts';
+import type { FurtherServices } from './further.ts';
 import type { Endpoint } from './guard.ts';
-import { HealthService } from './health-service.ts';
 import { serveRequest } from './http.ts';
 import { Hub } from './hub.ts';
-import { newcomersService, stuckService } from './newcomers-service.ts';
-import { PlanService } from './plan-service.ts';
 import { openSockets } from './socket.ts';
 import { type Site, serveSite } from './static.ts';
-import { TraceService } from './trace-service.ts';
 
-export interface ServerOptions {
-  runner: ClusterRunner;
+export interface ServerOptions<P extends Plan> {
+  runner: Runner<P>;
+  further?: FurtherServices | undefined;
   paths: StatePaths;
   site: Site;
   /** 0 lets the system choose. */
   port: number;
 }
 
-export interface RunningServer {
+export interface RunningServer<P extends Plan = Plan> {
   /** With the token in the fragment, which no browser sends and no log keeps. */
   url: string;
   port: number;
-  hub: Hub;
+  hub: Hub<P>;
   /** Serves another build of the book from now on. */
   setSite(site: Site): void;
   /** Lets running steps run. */
   close(): Promise<void>;
 }
 
-export async function startServer({ runner, paths, site, port }: ServerOptions): Promise<RunningServer> {
+export async function startServer<P extends Plan>({
+  runner,
+  further,
+  paths,
+  site,
+  port,
+}: ServerOptions<P>): Promise<RunningServer<P>> {
   const endpoint: Endpoint = { port, token: randomBytes(32).toString('hex') };
-  const hub = new Hub(runner, randomBytes(8).toString('hex'), paths);
+  const hub = new Hub(runner, randomBytes(8).toString('hex'), paths, further);
   const { runs } = hub;
-  const plan = new PlanService(hub, paths.plan);
   let pages = { serve: serveSite(site.folder), scripts: site.scripts };
   const setSite = (next: Site) => {
     pages = { serve: serveSite(next.folder), scripts: next.scripts };
@@ -51,15 +53,7 @@ export async function startServer({ runner, paths, site, port }: ServerOptions):
     const rooms = { ...endpoint, server: hub.server, runs, pages: () => pages };
     serveRequest(rooms, request, response).catch(() => response.destroy());
   });
-  const services = {
-    certificates: certificatesOf(paths.pki),
-    explain: new ExplainService(runner, paths),
-    newcomers: newcomersService(paths),
-    stuck: stuckService(paths),
-    health: new HealthService(runner, paths),
-    trace: new TraceService(runner, paths),
-  };
-  const sockets = openSockets(endpoint, { hub, paths, plan, runs, ...services });
+  const sockets = openSockets(endpoint, { hub, paths, runs });
   http.on('upgrade', sockets.upgrade);
   try {
     endpoint.port = await listen(http, port);
@@ -71,10 +65,8 @@ export async function startServer({ runner, paths, site, port }: ServerOptions):
 
   const close = async () => {
     hub.close();
-    services.explain.close();
     await sockets.close();
-    services.health.close();
-    await services.trace.close();
+    await further?.close();
     const closed = new Promise(done => http.close(done));
     http.closeAllConnections();
     await closed;

@@ -2,8 +2,8 @@
 import { existsSync, type FSWatcher, mkdirSync, watch } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { formatError } from '../../base/errors.ts';
-import type { Plan } from '../../cluster/plan/plan.ts';
 import type { Manifest } from '../book/manifest.ts';
+import type { Plan } from '../plan.ts';
 import type { Hub } from './hub.ts';
 import type { Site } from './static.ts';
 

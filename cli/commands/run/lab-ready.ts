@@ -3,7 +3,7 @@ import { KfsError } from '../../../base/errors.ts';
 import { onInterrupt } from '../../../base/interrupt.ts';
 import { LabPreparer } from '../../../cluster/in-lab/preparer.ts';
 import { labWork } from '../../../cluster/in-lab/work.ts';
-import type { LabPreparation } from '../../../runner/protocol/messages.ts';
+import type { LabPreparation } from '../../../cluster/services/messages.ts';
 import type { Globals } from '../../context.ts';
 import { labLine } from '../../terminal/lab-line.ts';
 

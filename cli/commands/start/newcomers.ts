@@ -1,13 +1,14 @@
 import { formatError } from '../../../base/errors.ts';
 import { Newcomers } from '../../../cluster/operate/join/newcomers.ts';
 import { waitingMachines } from '../../../cluster/operate/join/waiting.ts';
+import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Hub } from '../../../runner/server/hub.ts';
 import type { Globals } from '../../context.ts';
 
 const LOOK_MS = 2000;
 
 /** Returns the end of it. */
-export function letMachinesJoin({ paths, json }: Globals, { runner, series }: Hub): () => void {
+export function letMachinesJoin({ paths, json }: Globals, { runner, series }: Hub<Plan>): () => void {
   const tell = (line: string) => {
     if (!json) process.stderr.write(`kfs: ${line}\n`);
   };

@@ -9,6 +9,9 @@ import { LabPreparer } from '../../../cluster/in-lab/preparer.ts';
 import { labWork } from '../../../cluster/in-lab/work.ts';
 import { openRunner, planOrNull } from '../../../cluster/operate/open.ts';
 import type { ClusterRunner } from '../../../cluster/plan/for-runner.ts';
+import type { Plan } from '../../../cluster/plan/plan.ts';
+import { LabService } from '../../../cluster/services/lab.ts';
+import { clusterServices } from '../../../cluster/services/services.ts';
 import { compileBook } from '../../../runner/book/compile.ts';
 import { isGood } from '../../../runner/events.ts';
 import { buildSite } from '../../../runner/publish/build-site.ts';
@@ -40,9 +43,10 @@ export async function start(at: Globals, options: StartOptions): Promise<void> {
   // Building the pages can take minutes.
   if (port) await assertPortFree(port);
   const { runner, planProblem } = await open(at);
-  let server: RunningServer;
+  const labNews = new LabService();
+  let server: RunningServer<Plan>;
   try {
-    server = await serve(at, runner, port);
+    server = await serve(at, runner, labNews, port);
   } catch (error) {
     await runner.close();
     throw error;
@@ -54,7 +58,7 @@ export async function start(at: Globals, options: StartOptions): Promise<void> {
   const unwatch = watch(at, server);
   void runner.resume();
   tell(server.url, at, options);
-  const lab = prepareLab(at, options, server);
+  const lab = prepareLab(at, options, labNews);
   const noMore = letMachinesJoin(at, server.hub);
   const signal = await ended();
   noMore();
@@ -91,11 +95,16 @@ async function open(at: Globals): Promise<{ runner: ClusterRunner; planProblem?:
   }
 }
 
-async function serve(at: Globals, runner: ClusterRunner, port: number | undefined): Promise<RunningServer> {
+async function serve(
+  at: Globals,
+  runner: ClusterRunner,
+  lab: LabService,
+  port: number | undefined,
+): Promise<RunningServer<Plan>> {
   const site = await prepareSite(sources(at), () => {
     if (!at.json) process.stderr.write('kfs: building the pages, because something has changed\n');
   });
-  const options = { runner, paths: at.paths, site };
+  const options = { runner, further: clusterServices(runner, at.paths, lab), paths: at.paths, site };
   if (port !== undefined) return startServer({ ...options, port });
   try {
     return await startServer({ ...options, port: USUAL_PORT });
@@ -138,13 +147,13 @@ function takeCommands(at: Globals, { hub }: RunningServer): Promise<() => void> 
 const LAB_LATER = "\nkfs: the lab wasn't ready yet. The next start continues its preparation.";
 
 /** Behind the served book: nothing waits for it. A book of one's own has no use for our machines. */
-function prepareLab(at: Globals, options: StartOptions, { hub }: RunningServer): LabPreparer {
+function prepareLab(at: Globals, options: StartOptions, news: LabService): LabPreparer {
   const line = labLine(at.json);
   const lab = new LabPreparer(labWork(at.paths), state => {
-    hub.lab.show(state);
+    news.show(state);
     line(state);
   });
-  hub.lab.retry = () => lab.start();
+  news.retry = () => lab.start();
   if (options.lab && at.book === CHECKOUT) lab.start();
   return lab;
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import type { Recording } from '../../../runner/protocol/messages.ts';
+import type { Recording } from '../../../cluster/services/messages.ts';
 import { captionsOf } from './captions.ts';
 
 const recorded: Recording = JSON.parse(

@@ -1,5 +1,5 @@
 /** What the recording of a power cut teaches, phase by phase. Every name, count, and time comes from the recording. */
-import type { Health, Recording } from '../../../runner/protocol/messages.ts';
+import type { Health, Recording } from '../../../cluster/services/messages.ts';
 import { momentOf } from './moments.ts';
 
 export interface Caption {

@@ -1,6 +1,6 @@
 /** The page Cluster. It has a script of its own, because it also works without a runner. */
 import { render } from 'preact';
-import type { LabSwitch } from '../../../runner/protocol/messages.ts';
+import type { LabSwitch } from '../../../cluster/services/messages.ts';
 import { ask, linkState, store, useAnswer } from '../runner.ts';
 import { clock, withCode } from '../ui.tsx';
 import { Playback } from './playback.tsx';

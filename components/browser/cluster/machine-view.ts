@@ -1,5 +1,5 @@
 /** What a machine's box and its details say, so that the two can't disagree. Pure. */
-import type { Health, MachineHealth, PartId, Pod } from '../../../runner/protocol/messages.ts';
+import type { Health, MachineHealth, PartId, Pod } from '../../../cluster/services/messages.ts';
 
 export type Tone = 'good' | 'bad' | 'lead' | 'plain' | 'old';
 export type MachineView = ReturnType<typeof machineView>;

@@ -1,6 +1,6 @@
 /** One machine in the drawing: its cable, its buttons, a line for each of its parts, and its details. */
 import type { ComponentChildren } from 'preact';
-import type { LabSwitch, Pod } from '../../../runner/protocol/messages.ts';
+import type { LabSwitch, Pod } from '../../../cluster/services/messages.ts';
 import { Icon } from '../icon.tsx';
 import { Button, Facts } from '../ui.tsx';
 import type { MachineView } from './machine-view.ts';

@@ -1,5 +1,5 @@
 /** From a recording back to the moments that were recorded. */
-import type { Health, Recording } from '../../../runner/protocol/messages.ts';
+import type { Health, Recording } from '../../../cluster/services/messages.ts';
 
 /** The cluster as it was at that time. */
 export function momentOf({ first, frames, changes }: Recording, at: number): Health {

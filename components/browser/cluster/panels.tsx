@@ -1,6 +1,6 @@
 /** The panels around the drawing: faults with their cures, one pod, the changes, and the parts with their chapters. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Health, PodName } from '../../../runner/protocol/messages.ts';
+import type { Health, PodName } from '../../../cluster/services/messages.ts';
 import { Icon } from '../icon.tsx';
 import { useAnswer } from '../runner.ts';
 import { Button, withCode } from '../ui.tsx';

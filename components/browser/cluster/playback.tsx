@@ -1,6 +1,6 @@
 /** Plays what `kfs health --record` wrote, with the same view as the live page. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { Recording } from '../../../runner/protocol/messages.ts';
+import type { Recording } from '../../../cluster/services/messages.ts';
 import { Button, Select } from '../ui.tsx';
 import { captionsOf } from './captions.ts';
 import { momentOf } from './moments.ts';

@@ -1,7 +1,7 @@
 /** Draws one moment of a cluster, live or recorded: first what is wrong, then the machines on their network. */
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Health, PodName } from '../../../runner/protocol/messages.ts';
+import type { Health, PodName } from '../../../cluster/services/messages.ts';
 import { Icon } from '../icon.tsx';
 import { type Look, MachineBox, MachineDetails } from './machine.tsx';
 import { machineView } from './machine-view.ts';

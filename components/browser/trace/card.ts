@@ -1,6 +1,6 @@
 /** One event in words: what happens, what changed in the object, the line that proves it, and where the book builds it. */
 import { isLong, piecesOf, secondsOf, sourceOf } from '../../../cluster/observe/trace/excerpt.ts';
-import type { ObjectChange, Quote, TraceEvent } from '../../../runner/protocol/messages.ts';
+import type { ObjectChange, Quote, TraceEvent } from '../../../cluster/services/messages.ts';
 import { h, setText, withCode } from '../dom.ts';
 
 /** By the id of a step. */

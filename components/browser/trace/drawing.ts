@@ -1,5 +1,5 @@
 /** The picture of a trace: a lane for each component, and a column for each event. The build draws it, too. */
-import type { Lane, TraceEvent } from '../../../runner/protocol/messages.ts';
+import type { Lane, TraceEvent } from '../../../cluster/services/messages.ts';
 
 export interface Shape {
   tag: string;

@@ -1,7 +1,7 @@
 /** Traces the reader's own cluster, and shows the events as they come. Only its button starts a trace. */
 import { render } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import type { LiveTrace } from '../../../runner/protocol/messages.ts';
+import type { LiveTrace } from '../../../cluster/services/messages.ts';
 import { ask, linkState, useAnswer } from '../runner.ts';
 import { Button, withCode } from '../ui.tsx';
 import { withNext } from '../words.ts';

@@ -1,5 +1,5 @@
 /** Replaces the still picture of a recorded trace with the player. It works without a runner. */
-import type { Trace } from '../../../runner/protocol/messages.ts';
+import type { Trace } from '../../../cluster/services/messages.ts';
 import { TracePlayer } from './player.ts';
 
 class KfsTrace extends HTMLElement {

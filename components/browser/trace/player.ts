@@ -1,5 +1,5 @@
 /** Steps through a trace: the picture, a slider below its columns, the objects, and the card of the current event. */
-import type { Trace, TraceEvent } from '../../../runner/protocol/messages.ts';
+import type { Trace, TraceEvent } from '../../../cluster/services/messages.ts';
 import { h, setText } from '../dom.ts';
 import { cardOf, type StepLinks } from './card.ts';
 import { columnsOf, drawingOf, type Shape } from './drawing.ts';

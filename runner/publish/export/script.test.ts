@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
+import { renderEnv } from '../../../cluster/plan/environment.ts';
 import { compileChapter } from '../../book/chapter.ts';
 import type { Step } from '../../book/manifest.ts';
 import { exportChapter, hereDocument } from './script.ts';
@@ -28,6 +29,7 @@ function bench(chapter: string, machines = ['m1']) {
       if (step.on === 'workstation' && !step.for) return ['workstation'];
       return step.on === 'storage' ? [] : machines;
     },
+    renderEnv,
     environment: ({ on }, subject) => ({
       KFS_CLUSTER: "it's home",
       ...(subject === 'workstation' ? {} : { KFS_MACHINE: subject }),

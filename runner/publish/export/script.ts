@@ -6,7 +6,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellQuote } from '../../../base/shell-word.ts';
-import { renderEnv } from '../../../cluster/plan/environment.ts';
 import type { Chapter, Step } from '../../book/manifest.ts';
 import { cellNeeds } from '../../book/order.ts';
 
@@ -18,6 +17,8 @@ export interface Source {
   subjectsOf(step: Step): string[];
   /** What a step sees on its host. */
   environment(step: Pick<Step, 'on'>, subject: string): Record<string, string>;
+  /** Shell text that sets these variables. */
+  renderEnv(env: Record<string, string>): string;
 }
 
 interface Cell {
@@ -46,7 +47,7 @@ function hostScript(host: string, cells: readonly Cell[], source: Source): strin
   const waited = new Set<string>();
   return [
     header(host, source.chapter),
-    renderEnv(base),
+    source.renderEnv(base),
     'set -uo pipefail\n',
     `kfs_host=${shellQuote(host)}\n`,
     ...(host === 'workstation' ? ['mkdir -p "$KFS_HOME" && cd "$KFS_HOME" || exit 1\n'] : ['cd || exit 1\n']),

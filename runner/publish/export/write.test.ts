@@ -16,7 +16,13 @@ test("scripts of an earlier plan are renamed or reported, and a person's own fil
   const scriptsFor =
     (...hosts: string[]) =>
     () =>
-      exportChapter({ chapter: chapters[0]!, steps, subjectsOf: () => hosts, environment: () => ({}) });
+      exportChapter({
+        chapter: chapters[0]!,
+        steps,
+        subjectsOf: () => hosts,
+        environment: () => ({}),
+        renderEnv: () => '',
+      });
   writeScripts(dir, ['a', 'b'], scriptsFor('n1', 'n2'));
   writeFileSync(join(dir, 'a/own.sh'), 'true');
   copyFileSync(join(dir, 'a/n2.sh'), join(dir, 'a/copy.sh'));

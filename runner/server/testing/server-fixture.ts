@@ -13,6 +13,7 @@ import { testBook } from '../../run/testing/book.ts';
 import { sideMachine } from '../../run/testing/runner-fixture.ts';
 import { statePaths } from '../../state.ts';
 import { siteScripts } from '../csp.ts';
+import type { FurtherServices } from '../further.ts';
 import { startServer } from '../server.ts';
 import { RELAY, Relay } from './relay.ts';
 import { addressOf, type Knock, Visitor } from './visitor.ts';
@@ -29,14 +30,14 @@ export function runMessage(book: Manifest, step: string, subject = 'workstation'
 }
 
 /** Each machine of the plan is a supervisor of its own on this host, so no address of the plan is contacted. */
-export async function serverFixture(manifest = BOOK, plan: Plan | null = null) {
+export async function serverFixture(manifest = BOOK, plan: Plan | null = null, further?: FurtherServices) {
   const folder = await mkdtemp(join(tmpdir(), 'kfs-server-'));
   const paths = statePaths(join(folder, 'state'));
   const machines = (name: string) => (name === 'workstation' ? null : sideMachine(paths, name));
   const runner = await createRunner({ rules: CLUSTER_RULES, manifest, plan, paths, machines });
   const events: RunEvent[] = [];
   runner.subscribe(event => void events.push(event));
-  const server = await startServer({ runner, paths, site: await writeSite(folder), port: 0 });
+  const server = await startServer({ runner, further, paths, site: await writeSite(folder), port: 0 });
   const address = addressOf(server.url);
   const cleanups: (() => unknown)[] = [];
   return {

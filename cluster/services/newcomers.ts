@@ -1,13 +1,13 @@
 /** Lets machines join that the plan doesn't have, as `kfs install welcome` does. */
 
-import { isServing } from '../../cluster/install/serving.ts';
-import { Welcomes } from '../../cluster/install/welcome/welcome.ts';
-import { Setbacks } from '../../cluster/operate/join/setbacks.ts';
-import { stuckMachines } from '../../cluster/operate/join/waiting.ts';
-import type { Plan } from '../../cluster/plan/plan.ts';
-import type { Replies } from '../protocol/messages.ts';
-import type { StatePaths } from '../state.ts';
-import { Refused } from './refused.ts';
+import { Refused } from '../../runner/server/refused.ts';
+import type { StatePaths } from '../../runner/state.ts';
+import { isServing } from '../install/serving.ts';
+import { Welcomes } from '../install/welcome/welcome.ts';
+import { Setbacks } from '../operate/join/setbacks.ts';
+import { stuckMachines } from '../operate/join/waiting.ts';
+import type { Plan } from '../plan/plan.ts';
+import type { Replies } from './messages.ts';
 
 /** With a number, so many may join during the next hour. */
 export type NewcomersService = (plan: Plan | null, count?: number) => Promise<Replies['newcomers']>;

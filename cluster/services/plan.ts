@@ -3,19 +3,19 @@ import { existsSync } from 'node:fs';
 import { parse } from 'yaml';
 import { KfsError } from '../../base/errors.ts';
 import { MAX_ALIASES } from '../../base/yaml-source.ts';
-import { PLAN_FORMAT } from '../../cluster/migrations/plan.ts';
-import { createPlan, editPlan, planDigest, savePlan } from '../../cluster/plan/edit.ts';
-import { parseFinishablePlan } from '../../cluster/plan/finishable.ts';
-import type { PlanIssue } from '../../cluster/plan/issue.ts';
-import { readPlanText } from '../../cluster/plan/load.ts';
-import { nextMachines } from '../../cluster/plan/next-machines.ts';
-import type { Plan } from '../../cluster/plan/plan.ts';
-import { machineFromReport, parseReport } from '../../cluster/plan/report.ts';
-import { planJsonSchema } from '../../cluster/plan/schema.ts';
-import type { PlanEdit, PlanProblem, PlanValue, PlanView } from '../protocol/messages.ts';
-import type { Hub } from './hub.ts';
+import { Refused } from '../../runner/server/refused.ts';
+import { PLAN_FORMAT } from '../migrations/plan.ts';
+import { createPlan, editPlan, planDigest, savePlan } from '../plan/edit.ts';
+import { parseFinishablePlan } from '../plan/finishable.ts';
+import type { ClusterRunner } from '../plan/for-runner.ts';
+import type { PlanIssue } from '../plan/issue.ts';
+import { readPlanText } from '../plan/load.ts';
+import { nextMachines } from '../plan/next-machines.ts';
+import type { Plan } from '../plan/plan.ts';
+import { machineFromReport, parseReport } from '../plan/report.ts';
+import { planJsonSchema } from '../plan/schema.ts';
+import type { PlanEdit, PlanProblem, PlanValue, PlanView } from './messages.ts';
 import { placeEdits } from './place-edits.ts';
-import { Refused } from './refused.ts';
 
 /** What the form begins with: one machine, in a network as most routers make it. */
 const PROPOSAL = `# The plan: one file that describes your cluster. Every field is explained on the Plan page.
@@ -41,11 +41,11 @@ machines:
 `;
 
 export class PlanService {
-  #hub: Hub;
+  #runner: ClusterRunner;
   #file: string;
 
-  constructor(hub: Hub, file: string) {
-    this.#hub = hub;
+  constructor(runner: ClusterRunner, file: string) {
+    this.#runner = runner;
     this.#file = file;
   }
 
@@ -94,7 +94,7 @@ export class PlanService {
 
   #staleUnder(plan: Plan | undefined): { step: string; subject: string }[] {
     if (!plan) return [];
-    return this.#hub.runner.staleUnder(plan).map(({ step, subject }) => ({ step, subject }));
+    return this.#runner.staleUnder(plan).map(({ step, subject }) => ({ step, subject }));
   }
 }
 

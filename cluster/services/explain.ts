@@ -1,10 +1,10 @@
 /** The page Machine's answer. Pages that ask for one machine at the same time share one look at it. */
 
-import { explainMachine } from '../../cluster/observe/explain/explain.ts';
-import type { ClusterRunner } from '../../cluster/plan/for-runner.ts';
-import type { Replies } from '../protocol/messages.ts';
-import type { StatePaths } from '../state.ts';
-import { Refused } from './refused.ts';
+import { Refused } from '../../runner/server/refused.ts';
+import type { StatePaths } from '../../runner/state.ts';
+import { explainMachine } from '../observe/explain/explain.ts';
+import type { ClusterRunner } from '../plan/for-runner.ts';
+import type { Replies } from './messages.ts';
 
 export class ExplainService {
   readonly #runner: Pick<ClusterRunner, 'plan' | 'manifest'>;

@@ -1,11 +1,11 @@
 /** The reader's own trace on the page How Kubernetes works. All pages share one, which ends by itself. */
 
-import { merge } from '../../cluster/observe/trace/merge.ts';
-import { hasKubectl, TraceRun, USUAL_TIMEOUT_MS } from '../../cluster/observe/trace/run.ts';
-import type { ClusterRunner } from '../../cluster/plan/for-runner.ts';
-import type { LiveTrace } from '../protocol/messages.ts';
-import type { StatePaths } from '../state.ts';
-import { describe } from './refused.ts';
+import { describe } from '../../runner/server/refused.ts';
+import type { StatePaths } from '../../runner/state.ts';
+import { merge } from '../observe/trace/merge.ts';
+import { hasKubectl, TraceRun, USUAL_TIMEOUT_MS } from '../observe/trace/run.ts';
+import type { ClusterRunner } from '../plan/for-runner.ts';
+import type { LiveTrace } from './messages.ts';
 
 export class TraceService {
   readonly #runner: Pick<ClusterRunner, 'plan' | 'machine'>;

@@ -1,5 +1,5 @@
 /** From the form's edits, which name the items of a list, to positions in the file as it is now. Pure. */
-import type { PlanEdit, PlanValue, PlanView } from '../protocol/messages.ts';
+import type { PlanEdit, PlanValue, PlanView } from './messages.ts';
 
 type Placed = { path: (string | number)[]; value: PlanValue | null };
 

@@ -1,12 +1,12 @@
 /** The page Cluster's answers. All pages share one watch, which ends soon after the last of them has stopped asking. */
 
-import { pressSwitch } from '../../cluster/in-lab/switches.ts';
-import { Timeline } from '../../cluster/observe/health/timeline.ts';
-import { ClusterWatch } from '../../cluster/observe/health/watch.ts';
-import type { ClusterRunner } from '../../cluster/plan/for-runner.ts';
-import type { LabSwitch, Replies } from '../protocol/messages.ts';
-import type { StatePaths } from '../state.ts';
-import { Refused } from './refused.ts';
+import { Refused } from '../../runner/server/refused.ts';
+import type { StatePaths } from '../../runner/state.ts';
+import { pressSwitch } from '../in-lab/switches.ts';
+import { Timeline } from '../observe/health/timeline.ts';
+import { ClusterWatch } from '../observe/health/watch.ts';
+import type { ClusterRunner } from '../plan/for-runner.ts';
+import type { LabSwitch, Replies } from './messages.ts';
 
 /** Long enough for a reload of the page. */
 const LINGER_MS = 10_000;

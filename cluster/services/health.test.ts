@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { after, test } from 'node:test';
-import { cleanUp, emptyState, lab, machine } from '../../cluster/pki/testing/lab.ts';
-import type { Machine } from '../machine/machine.ts';
-import { eventually } from '../machine/testing/sshd.ts';
-import { HealthService } from './health-service.ts';
+import type { Machine } from '../../runner/machine/machine.ts';
+import { eventually } from '../../runner/machine/testing/sshd.ts';
+import { cleanUp, emptyState, lab, machine } from '../pki/testing/lab.ts';
+import { HealthService } from './health.ts';
 
 after(cleanUp);
 

@@ -11,8 +11,10 @@ the steps that are done, except one-time steps. If you name a step, the command
 checks it even if it isn't done yet. It checks a one-time step only if you name
 the step and it is done.
 
-If the check of a finished step fails, the step's state becomes "drifted". Run
-the step again to repair the result.
+If the check of a finished step fails, the step's state becomes "drifted", and
+the next kfs run repairs it. The command prints only the checks that fail.
+
+Several checks run at once. One that fails is repeated alone before it counts.
 
 The exit code is 0 if all checks passed, and 1 otherwise.`;
 
@@ -21,16 +23,20 @@ export function register(cli: Command): void {
     .command('check')
     .argument('[what...]', 'steps, pages, chapters, or parts (default: the whole book)')
     .option('--all', 'also check steps that were never done')
+    .option('--verbose', 'also list the checks that pass')
     .addHelpText('after', HELP)
-    .action(async (what: string[], { all }: { all?: boolean }, command: Command) => {
-      const context = globals(command);
-      const runner = await openOrAttach(context);
-      try {
-        assertKnown(runner.manifest(), what);
-        const options = { mode: 'check', keepGoing: true, all } as const;
-        process.exitCode = exitCodeOfRound(await showSeries(runner, { what }, options, {}, context));
-      } finally {
-        await runner.close();
-      }
-    });
+    .action(
+      async (what: string[], { all, verbose }: { all?: boolean; verbose?: boolean }, command: Command) => {
+        const context = globals(command);
+        const runner = await openOrAttach(context);
+        try {
+          assertKnown(runner.manifest(), what);
+          const options = { mode: 'check', keepGoing: true, all } as const;
+          const shown = { onlyChanges: true, verbose };
+          process.exitCode = exitCodeOfRound(await showSeries(runner, { what }, options, shown, context));
+        } finally {
+          await runner.close();
+        }
+      },
+    );
 }

@@ -48,6 +48,9 @@ The steps run in the book's order, each on all machines that it's for. The
 command skips steps whose check already passes. If a step fails on a machine,
 the remaining steps skip that machine and continue on the others.
 
+A chapter that the journal has as finished isn't checked again, unless you name
+it, or one of its pages or steps. To find and repair drift: kfs check; kfs run
+
 On real machines, drills run only if you name them or their page, or add
 --drills. While kfs start runs, it does the work, and the page shows it, too.
 
@@ -59,7 +62,7 @@ disks, it restores the last end that is still up to date.
   kfs run one-machine/etcd       run a chapter with all its pages
   kfs run --to etcd-start        run everything from the first page to this step
   kfs run --stale                run the steps that a change has made stale
-  kfs run --dry-run node         show the machine, user, and text of each step
+  kfs run --dry-run              list what would run and why, and what restarts
 
 To prove that the checks can fail, and that a second run changes nothing:
   kfs run --prove && kfs run --twice
@@ -94,11 +97,11 @@ export function register(cli: Command): void {
     .option('--lab', 'run in the lab, and create the lab first if there is none (steps may erase its disks)')
     .option('--fresh', 'run everything, instead of restoring a saved state of the lab')
     .option('--no-save', "don't save the lab at each chapter's end, which takes time and disk space")
-    .option('--dry-run', 'show what would run, without running it')
+    .option('--dry-run', 'list what would run and why, without running it')
     .option('--destroy <machine...>', 'allow steps to destroy something on these machines')
     .option('--junit <file>', 'write a JUnit report')
     .option('--record <file>', 'write the record of this run (see kfs record --help)')
-    .option('--verbose', 'show the output of all steps, not only of failed ones')
+    .option('--verbose', 'show the output of all steps, not only of failed ones (with --dry-run: their text)')
     .addHelpText('after', HELP)
     .action(async (what: string[], flags: RunFlags, command: Command) => {
       process.exitCode = await run(what, flags, globals(command));
@@ -119,7 +122,7 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
     const asked = selectionOf(runner, { what, on, destroy }, limits);
     const leftOut = runner.leftOut(asked.selection);
     if (flags.dryRun) {
-      printPreview(runner, asked.selection, context);
+      printPreview(runner, asked.selection, { ...flags, mode: seriesOptions(flags).mode }, context);
       tellLeftOut(leftOut);
       return EXIT.ok;
     }

@@ -34,6 +34,8 @@ function testcase(runner: Runner, result: RunResult): string {
   const place = stepById(runner.manifest(), result.step).place;
   const seconds = (result.durationMs / 1000).toFixed(3);
   const open = `    <testcase name="${xmlText(`${result.step} on ${result.subject}`)}" classname="${xmlText(result.step)}" file="${xmlText(place.file)}" line="${place.line}" time="${seconds}"`;
+  if (result.fromJournal)
+    return `${open}><skipped message="done earlier, according to the journal"/></testcase>\n`;
   if (!isFailure(result)) return `${open}/>\n`;
   const output = endOfTranscript(runner, result.run);
   return `${open}>\n      <failure type="${result.outcome}" message="${xmlText(result.reason)}">${xmlText(output)}</failure>\n    </testcase>\n`;
@@ -48,11 +50,12 @@ function endOfTranscript(runner: Runner, run: string): string {
 
 const isFailure = ({ outcome }: RunResult) => !isGood(outcome);
 
-function counts(results: RunResult[], skipped = 0): string {
+function counts(results: RunResult[], restored = 0): string {
+  const skipped = restored + results.filter(({ fromJournal }) => fromJournal).length;
   const failures = results.filter(isFailure).length;
   const seconds = results.reduce((sum, result) => sum + result.durationMs, 0) / 1000;
   const skips = skipped > 0 ? ` skipped="${skipped}"` : '';
-  return ` tests="${results.length + skipped}" failures="${failures}"${skips} time="${seconds.toFixed(3)}"`;
+  return ` tests="${results.length + restored}" failures="${failures}"${skips} time="${seconds.toFixed(3)}"`;
 }
 
 /** For text and attributes; drops the control characters that XML 1.0 forbids. */

@@ -46,11 +46,12 @@ test("a run's summary has a line a chapter, from its first step's start to its l
       now = at;
       reporter.event(event);
     }
-    reporter.end([]);
+    reporter.end([{ run: 'c', outcome: 'done', durationMs: 5 } as never]);
   });
   const [first, second] = text.match(/^ {2}1\..*$/gm) ?? [];
   assert.match(first ?? '', /^ {2}1\.4 etcd +1 min 2 s$/);
   assert.match(second ?? '', /^ {2}1\.8 Node +2\.5 s$/);
+  assert.match(text, /^ {2}between the chapters +1\.0 s\n\n1 done in 1 min [56] s$/m);
   const column = (line = '', time: string) => line.indexOf(time);
   assert.equal(column(first, '1 min'), column(text.match(/^. etcd-unit.*$/m)?.[0], '1.0 s'));
 });

@@ -17,6 +17,7 @@ import { troublesOfRun } from '../../runner/run/troubles.ts';
 import { paint } from '../context.ts';
 import { withColours } from './printed.ts';
 import { Screen } from './screen.ts';
+import { checkSummary, runSummary } from './summary.ts';
 import { TailBuffer } from './tail-buffer.ts';
 
 export interface Reporter {
@@ -56,13 +57,14 @@ interface Live {
 /**
  * One line a run; the output of what fails, or of everything when `verbose`. Times are taken with `now`, a clock that
  * nobody sets: the computer's own jumps by hours when a time server first answers, or a laptop wakes up. The heading of
- * the chapter `headed` is on the screen already.
+ * the chapter `headed` is on the screen already. For that many `checks`, only those that fail get a line.
  */
 export function terminalReporter(
   manifest: Manifest,
   verbose: boolean,
   now: () => number = () => performance.now(),
   headed = '',
+  checks?: number,
 ): Reporter {
   const live = new Map<string, Live>();
   const screen = new Screen();
@@ -70,6 +72,9 @@ export function terminalReporter(
   const width = Math.max(10, ...manifest.steps.map(step => step.id.length));
   const printed = new Set<string>();
   const times = chapterTimes(manifest, now);
+  const begun = now();
+  const isQuiet = checks !== undefined && !verbose;
+  const status = () => (isQuiet ? paint('dim', `… ${printed.size} of ${checks} checks`) : runningNow(live));
   let chapter = headed;
   let soon: NodeJS.Timeout | undefined;
   // Not with every byte: a build prints thousands of lines a second.
@@ -77,15 +82,17 @@ export function terminalReporter(
     if (soon) return;
     soon = setTimeout(() => {
       soon = undefined;
-      screen.status(runningNow(live));
+      screen.status(status());
     }, 100).unref();
   };
+  if (isQuiet) screen.status(status());
   return {
     event(event) {
       times.event(event);
       if (event.type === 'run.started') {
         const step = steps.get(event.step);
-        if (step && step.chapter !== chapter) screen.tell(headOf(manifest, step.chapter));
+        if (step && step.chapter !== chapter && checks === undefined)
+          screen.tell(headOf(manifest, step.chapter));
         chapter = step?.chapter ?? chapter;
         const run: Live = { started: event, begun: now(), tail: new TailBuffer(64 * 1024), check: '' };
         live.set(event.run, run);
@@ -95,7 +102,7 @@ export function terminalReporter(
             () => screen.tell(stillRunning(run, now() - run.begun, width)),
             STILL_MS,
           ).unref();
-        screen.status(runningNow(live));
+        screen.status(status());
       } else if (event.type === 'run.output') {
         live.get(event.run)?.tail.push(event.bytes);
         if (verbose) screen.output(event.bytes);
@@ -110,21 +117,24 @@ export function terminalReporter(
         if (run) printed.add(event.run);
         // A line that is written to the alternate screen would vanish with it.
         if (live.size === 0) screen.restore();
-        if (run) screen.tell(finished(run, event, { took: now() - run.begun, width, verbose }));
+        if (run && !(isQuiet && isGood(event.outcome)))
+          screen.tell(finished(run, event, { took: now() - run.begun, width, verbose }));
         if (run && !isGood(event.outcome)) screen.tell(cures(manifest, run, event));
-        screen.status(runningNow(live));
+        screen.status(status());
       }
     },
     tell(text) {
       screen.tell(text);
-      screen.status(runningNow(live));
+      screen.status(status());
     },
     end(results, left = false) {
       for (const { still } of live.values()) clearInterval(still);
       screen.restore();
       const unstarted = results.filter(result => !isGood(result.outcome) && !printed.has(result.run));
-      screen.tell([...unstarted.map(each => refusal(each, width)), timesOf(times.end(), width)].join(''));
-      if (results.length > 0 || !left) screen.tell(summaryOf(results) + allowanceOf(results));
+      screen.tell(unstarted.map(each => refusal(each, width)).join(''));
+      const took = now() - begun;
+      if (checks !== undefined) return screen.tell(checkSummary(results, took, left, checks));
+      screen.tell(timesOf(times.end(), took, width) + runSummary(results, took, left) + allowanceOf(results));
     },
   };
 }
@@ -190,21 +200,15 @@ function cures(manifest: Manifest, { started, tail, check }: Live, { outcome, re
 
 const indented = (body: string): string => (body ? `${body.replace(/^/gm, '    ')}\n` : '');
 
-/** A line a chapter, its time below those of the steps. */
-function timesOf(times: ChapterTime[], width: number): string {
+/** A line a chapter, its time below those of the steps. The lines add up to the run's time. */
+function timesOf(times: ChapterTime[], tookMs: number, width: number): string {
   const column = width + '  '.length + SUBJECT_WIDTH;
-  const lines = times.map(
+  const restMs = times.reduce((rest, { durationMs }) => rest - durationMs, tookMs);
+  const rest = restMs >= 1000 ? [{ chapter: 'between the chapters', durationMs: restMs }] : [];
+  const lines = [...times, ...rest].map(
     ({ chapter, durationMs }) => `  ${chapter.padEnd(column)} ${paint('dim', duration(durationMs))}\n`,
   );
-  return lines.length > 0 ? `\n${lines.join('')}` : '';
-}
-
-function summaryOf(results: RunResult[]): string {
-  const counts = new Map<Outcome, number>();
-  for (const result of results) counts.set(result.outcome, (counts.get(result.outcome) ?? 0) + 1);
-  const text = [...counts].map(([outcome, count]) => `${count} ${outcome}`).join(', ');
-  const total = results.reduce((sum, result) => sum + result.durationMs, 0);
-  return `\n${text || 'nothing to run'}${results.length > 0 ? ` in ${duration(total)} of work` : ''}\n`;
+  return times.length > 0 ? `\n${lines.join('')}` : '';
 }
 
 /** On the page the machine's name is typed; here an option says the same. */
@@ -224,6 +228,6 @@ export function jsonReporter(): Reporter {
       if (event.type !== 'run.output') line(event);
     },
     tell: text => void process.stderr.write(text),
-    end: results => line({ type: 'results', results }),
+    end: (results, left) => line({ type: 'results', results, ...(left && { interrupted: true }) }),
   };
 }

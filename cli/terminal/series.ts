@@ -23,6 +23,8 @@ export interface ShownFlags {
   junit?: string;
   record?: string;
   verbose?: boolean;
+  /** For `kfs check`: a check that passes gets no line, unless `verbose` is set. */
+  onlyChanges?: boolean;
   /** Steps that were not run, because a checkpoint has their results. */
   restored?: string[];
   /** It's one of several series, so it has no summary. `after` is the chapter in which the last one ended. */
@@ -49,9 +51,11 @@ export async function showSeries(
   const interrupt = new AbortController();
   const onSignal = () => interrupt.abort(new KfsError('interrupted', 'interrupted'));
   onClosedPipe(onSignal);
+  const checks =
+    shown.onlyChanges && selection ? runner.preview(selection, { ...options, by: 'cli' }).length : undefined;
   const reporter: Reporter = context.json
     ? jsonReporter()
-    : terminalReporter(runner.manifest(), shown.verbose ?? false, undefined, shown.part?.after);
+    : terminalReporter(runner.manifest(), shown.verbose ?? false, undefined, shown.part?.after, checks);
   const record = shown.record ? buildRecord(runner) : undefined;
   const live = new LiveRuns();
   const keys = keyboard(runner, live, onSignal);

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { KfsError } from '../../base/errors.ts';
 import type { Manifest } from '../book/manifest.ts';
-import type { Cell } from '../events.ts';
+import type { Cell, RunMode } from '../events.ts';
 import { openJournal } from '../journal/journal.ts';
 import { readTranscript } from '../journal/transcript.ts';
 import type { Machine, Size } from '../machine/machine.ts';
@@ -21,8 +21,17 @@ import { Core } from './core.ts';
 import { usedBy } from './environment.ts';
 import { Hosts } from './hosts.ts';
 import type { PowerDriver } from './power.ts';
-import type { Previewed, Runner, RunRequest, RunResult, Selection, SeriesOptions } from './runner.ts';
+import type {
+  Foreseen,
+  Previewed,
+  Runner,
+  RunRequest,
+  RunResult,
+  Selection,
+  SeriesOptions,
+} from './runner.ts';
 import type { Closed } from './series/closure.ts';
+import { foresee } from './series/foresee.ts';
 import { joining } from './series/joining.ts';
 import { leftOut } from './series/selection.ts';
 import { assertSeries, destroying, preview, runSeries } from './series/series.ts';
@@ -165,6 +174,10 @@ export class Engine<P extends Plan> implements Runner<P> {
 
   preview(selection: Selection, options?: SeriesOptions): Previewed[] {
     return preview(this.#core, selection, options);
+  }
+
+  foresee(selection: Selection, mode: RunMode): Foreseen[] {
+    return foresee(this.#core, selection, mode);
   }
 
   destroying(selection: Selection): Required<Previewed>[] {

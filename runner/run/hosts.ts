@@ -43,7 +43,7 @@ export class Hosts {
 
   /**
    * Throws machine-locked while another step of this runner is there. `joining`: for a run that is there
-   * already, left by an earlier runner.
+   * already, left by an earlier runner, or that only records a check.
    */
   enter(host: string, step: string, joining = false): Stay {
     const here = this.#occupied.get(host) ?? this.#occupy(host, step);

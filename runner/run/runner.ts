@@ -35,6 +35,8 @@ export interface RunResult {
   durationMs: number;
   /** For programs: which kind of refusal or failure, where it has one. */
   code?: ErrorCode;
+  /** It was done earlier, and no check has run now. */
+  fromJournal?: true;
 }
 
 /** What to run: one step, a chapter's slug, a part's slug, or everything; in the book's order. */
@@ -59,6 +61,12 @@ export interface Selection {
 
 export interface Previewed extends CellRef {
   destroys?: string;
+}
+
+/** What a run would do for a cell, as far as the journal can tell. `check`: it runs only if its check fails. */
+export interface Foreseen extends Previewed {
+  does: 'run' | 'check' | 'nothing';
+  why?: string;
 }
 
 export interface SeriesOptions {
@@ -121,8 +129,10 @@ export interface Runner<P extends Plan = Plan> {
   joining(machines: string[], off?: string[]): Closed;
   /** Other machines get these names, so what was done on the former ones no longer counts. */
   forget(machines: string[]): Promise<void>;
-  /** What `series` would run. */
+  /** The cells that `series` would visit. */
   preview(selection: Selection, options?: SeriesOptions): Previewed[];
+  /** For each of these cells, what would happen and why. Only a cell that would really destroy something has `destroys`. */
+  foresee(selection: Selection, mode: RunMode): Foreseen[];
   /** Of that, the cells for which the reader must type the machine's name. */
   destroying(selection: Selection): Required<Previewed>[];
   /** Tells a person which drills `series` would leave out. Empty if there are none. */

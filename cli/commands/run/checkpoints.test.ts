@@ -20,5 +20,5 @@ test("--no-save begins no save at a chapter's end, and a save that fails doesn't
   const run = (...flags: string[]) =>
     execaSync(join(CHECKOUT, 'kfs'), ['--book', book, '--state', paths.root, 'run', ...flags]).stderr;
   assert.doesNotMatch(run('--no-save'), /saving|saved/);
-  assert.match(run(), /saving the end of One.*was not saved/s);
+  assert.match(run('part/one'), /saving the end of One.*was not saved/s);
 });

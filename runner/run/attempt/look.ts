@@ -13,6 +13,8 @@ export interface Looked {
   output: string;
   /** What it comes down to, for a person. */
   reason: string;
+  /** Only where the run didn't look itself. */
+  durationMs?: number;
 }
 
 /** Milliseconds that a long look may keep the next one waiting. */

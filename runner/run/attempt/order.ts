@@ -32,6 +32,8 @@ export interface Asked {
   keep?: boolean;
   /** It's a part of an upgrade or a restore, so it may change a version. */
   upgrades?: boolean;
+  /** The check has just passed, while the series held the host. The run only records that. */
+  looked?: Looked;
 }
 
 const STOPPED: Verdict = { outcome: 'stopped', reason: 'you stopped the step' };
@@ -43,8 +45,8 @@ export async function work(core: Core, active: ActiveRun, asked: Asked): Promise
   if (skipped) return { outcome: 'refused', reason: skipped };
   const untimely = step.exercise && (await exerciseRefusal(core, active));
   if (untimely) return untimely;
-  if (step.kind === 'gate') return gate(core, active);
-  if (fields.mode === 'check') return recheck(core, active);
+  if (step.kind === 'gate') return gate(core, active, asked);
+  if (fields.mode === 'check') return recheck(core, active, asked);
   const upgrade =
     !asked.upgrades && newVersionRefusal(core.cells(), { step: step.id, subject: active.subject });
   if (upgrade) return refusal(upgrade);
@@ -143,20 +145,20 @@ async function lookOrSilence(active: ActiveRun, script: string): Promise<Looked 
   }
 }
 
-async function recheck(core: Core, active: ActiveRun): Promise<Verdict> {
+async function recheck(core: Core, active: ActiveRun, asked: Asked): Promise<Verdict> {
   if (!active.step.check) return { outcome: 'refused', reason: 'this step has no check' };
-  const looked = await look(active, active.step.check.text);
+  const looked = asked.looked ?? (await look(active, active.step.check.text));
   if (!looked) return STOPPED;
   await recordLook(core, active, 'recheck', looked);
   return looked.holds ? { outcome: 'proven', reason: 'the check passes' } : checkFailed(looked);
 }
 
 /** A gate's text is its check; what it prints is recorded like the output of a step. */
-async function gate(core: Core, active: ActiveRun): Promise<Verdict> {
+async function gate(core: Core, active: ActiveRun, asked: Asked): Promise<Verdict> {
   const began = performance.now();
-  const looked = await settle(core, active, active.step.text, { patient: false });
+  const looked = asked.looked ?? (await settle(core, active, active.step.text, { patient: false }));
   if (!looked) return STOPPED;
-  await recordGate(core, active, looked, Math.round(performance.now() - began));
+  await recordGate(core, active, looked, looked.durationMs ?? Math.round(performance.now() - began));
   const checking = active.fields.mode === 'check';
   await recordLook(core, active, checking ? 'recheck' : 'before', looked);
   if (looked.holds) return { outcome: checking ? 'proven' : 'done', reason: 'the requirement is met' };

@@ -82,12 +82,12 @@ function unfinished(core: Core, request: RunRequest): string | undefined {
 async function occupy(core: Core, request: RunRequest & Asked, step: Step, run: string): Promise<RunResult> {
   const { subject, mode, size, unattended = false } = request;
   const env = core.environment(step, subject);
-  const stay = core.hosts.enter(hostOf(step, subject), step.id);
+  const stay = core.hosts.enter(hostOf(step, subject), step.id, request.looked !== undefined);
   const looks = { size: size ?? DEFAULT_SIZE, unattended };
   const fields = { run, step, subject, mode, stay, env, ...looks, startedAt: Date.now() };
   const active = new ActiveRun({ ...fields, detached: core.detached });
   return core.carry(active, async () => {
-    const obstacle = await approach(core, active).catch(asObstacle);
+    const obstacle = request.looked ? undefined : await approach(core, active).catch(asObstacle);
     recordStart(core, active, request.by);
     return conclude(core, active, async () => (obstacle ? refusal(obstacle) : work(core, active, request)));
   });

@@ -43,6 +43,7 @@ export class History {
   #runs = new Map<string, RunRecord>();
   #open = new Set<RunRecord>();
   #machines = new Map<string, { identity: string; bootId: string }>();
+  #lastReinstallation = 0;
 
   constructor(events: Iterable<Recorded> = []) {
     for (const { seq, event } of events) this.add(seq, event);
@@ -73,6 +74,16 @@ export class History {
     return this.#machines.get(name);
   }
 
+  /** Whether the journal knows the machine's present installation. */
+  isInstalled(name: string): boolean {
+    return this.identity(name) !== identityByName(name) && name !== 'workstation';
+  }
+
+  /** The journal's position at which a known machine last became another one, or 0. */
+  lastReinstallation(): number {
+    return this.#lastReinstallation;
+  }
+
   /** What a subject's runs are bound to now. */
   identity(subject: string): string {
     if (subject === 'workstation') return 'workstation';
@@ -85,6 +96,8 @@ export class History {
         this.#start(event);
         break;
       case 'machine.seen':
+        if (this.#machines.has(event.machine) && this.identity(event.machine) !== event.identity)
+          this.#lastReinstallation = seq;
         this.#seen(event.machine, event.identity, event.bootId);
         break;
       case 'cell.accepted':

@@ -112,7 +112,10 @@ test('a check that fails later is no reason to destroy what was made; who asks f
   writeFileSync(unit, '');
   assert.deepEqual(said(await series(fixture, ['n1'])), ['format n1 proven']);
   rmSync(unit);
-  const [result] = await series(fixture, ['n1']);
+  const [result] = await fixture.runner.series(
+    { what: ['part/a'] },
+    { by: 'test', mode: 'run', destroy: ['n1'] },
+  );
   assert.match(
     result?.reason ?? '',
     /^the step is done, but its check fails now .* doesn't destroy the disk for that/,

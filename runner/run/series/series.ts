@@ -1,18 +1,20 @@
 /** Many cells in the book's order: step after step, each on its subjects side by side or in turn. */
 
 import { KfsError } from '../../../base/errors.ts';
-import { onlyTeaches } from '../../book/left-out.ts';
 import type { Step } from '../../book/manifest.ts';
 import { newVersionRefusal } from '../attempt/new-version.ts';
 import { endOfOthersLeft } from '../attempt/resume.ts';
 import { newRunId, runCell } from '../attempt/run-cell.ts';
 import { latest } from '../cells/fold.ts';
-import { hostOf } from '../cells/subjects.ts';
+import { hostOf, keyOf } from '../cells/subjects.ts';
 import type { Core } from '../core.ts';
 import type { Previewed, RunResult, Selection, SeriesOptions } from '../runner.ts';
+import { finishedBy, whyDue } from './due.ts';
 import { Failures } from './failures.ts';
+import { FinishedChapters, isOvertaken } from './finished.ts';
 import { runTurn, sideBySide, type Work } from './schedule.ts';
 import { expand, type Planned } from './selection.ts';
+import { checkSideBySide } from './side-checks.ts';
 import { assertPlanned } from './unplanned.ts';
 
 export interface SeriesSettings {
@@ -43,39 +45,55 @@ export async function runSeries(
   });
   const failed = new Failures(core, options.keepGoing ?? false);
   let queued = expand(core.book, core.cells(), selection);
+  const finished = new FinishedChapters(core, selection, options);
+  let isFinished = false;
+  const ended = new Set<string>();
   const work: Work = {
     core,
     parallel: settings.parallel,
     options,
     failed,
-    isWanted: (planned, subject) => stillWanted(core, selection, options, planned, subject),
-    run: (planned, subject) => runOne(core, planned, subject, options, settings.runCell ?? runCell),
+    isWanted: (planned, subject) =>
+      !ended.has(keyOf({ step: planned.step.id, subject })) &&
+      stillWanted(core, selection, options, planned, subject),
+    run: async (planned, subject) =>
+      (isFinished ? fromJournal(core, planned, subject) : undefined) ??
+      runOne(core, planned, subject, options, settings.runCell ?? runCell),
     record: result => {
       results.push(result);
+      ended.add(keyOf(result));
       failed.take(result);
     },
   };
+  const untilAborted = (all: Promise<void>) => {
+    // What goes on after an abort is seen to its place by `close`: a start that was begun is recorded as that.
+    const tracked: Promise<void> = all.catch(() => {}).finally(() => core.tidying.delete(tracked));
+    core.tidying.add(tracked);
+    return Promise.race([all, aborted]);
+  };
+  if (options.mode === 'check' && options.keepGoing) await untilAborted(checkSideBySide(work, queued));
   while (queued.length > 0 && !options.signal?.aborted) {
+    isFinished = await finished.has(queued);
     const { turn } = queued[0]!.step;
     const isTurn = turn !== undefined && options.mode !== 'check' && !options.twice;
     const end = isTurn ? queued.findIndex(({ step }) => step.turn !== turn) : 1;
     const group = queued.splice(0, end < 0 ? queued.length : end);
-    const all = isTurn ? runTurn(work, group) : sideBySide(work, group[0]!);
-    // What goes on after an abort is seen to its place by `close`: a start that was begun is recorded as that.
-    const settled = all.then(
-      () => {},
-      () => {},
-    );
-    const tracked = settled.finally(() => core.tidying.delete(tracked));
-    core.tidying.add(tracked);
-    await Promise.race([all, aborted]);
+    const before = results.length;
+    await untilAborted(isTurn ? runTurn(work, group) : sideBySide(work, group[0]!));
     if (failed.endAll) break;
+    const isIdle = results.slice(before).every(result => result.fromJournal);
+    if (isIdle && (isFinished || options.mode === 'check')) continue;
     for (const { step } of group)
       if (!options.signal?.aborted) await options.ended?.(step.id, options.signal);
     if (settings.refreshPlan()) queued = after(core, group.at(-1)!.step, selection);
   }
   // A copy: what goes on after an abort is not part of the answer.
-  return [...results];
+  return options.mode === 'check' ? inBookOrder(core, results) : [...results];
+}
+
+function inBookOrder({ book }: Core, results: RunResult[]): RunResult[] {
+  const places = new Map(book.cells().map((cell, place) => [keyOf(cell), place]));
+  return results.toSorted((one, other) => (places.get(keyOf(one)) ?? 0) - (places.get(keyOf(other)) ?? 0));
 }
 
 /** Before the first step, because the steps around a new version belong to its upgrade, too. */
@@ -162,6 +180,14 @@ function endOfSameCell(core: Core, { id }: Step, subject: string): Promise<RunRe
   return runs.find(active => active.step.id === id && active.subject === subject && active.onHost)?.result;
 }
 
+/** For a cell of a finished chapter. */
+function fromJournal(core: Core, planned: Planned, subject: string): RunResult | undefined {
+  const { step } = planned;
+  if (whyDue(core, planned, subject) !== undefined || isOvertaken(core, step, subject)) return undefined;
+  const run = finishedBy(core, step, subject);
+  return run === undefined ? undefined : nothingToDo(run, step, subject, 'the journal has it as done');
+}
+
 /** What is finished without a check to look at first runs again only by its name: an event, and what only shows. */
 function happened(
   core: Core,
@@ -180,21 +206,13 @@ function happened(
   return options.twice ? wouldRun(step, subject, "the one-time step hasn't run with this text") : undefined;
 }
 
-/** The run by which the cell is done. Only for a lesson may that have been another text. */
-function finishedBy(core: Core, step: Step, subject: string): string | undefined {
-  const folded = core.cells().folded({ step: step.id, subject });
-  const isDone =
-    folded.settled === 'done' &&
-    (onlyTeaches(step) || core.cells().isSame(latest(folded)?.digest ?? '', step.digest));
-  return isDone ? (folded.run?.started.run ?? newRunId()) : undefined;
-}
-
 const nothingToDo = (run: string, step: Step, subject: string, reason: string): RunResult => ({
   run,
   step: step.id,
   subject,
   outcome: 'proven',
   reason,
+  fromJournal: true,
   durationMs: 0,
 });
 
@@ -214,7 +232,7 @@ const wouldRun = (step: Step, subject: string, why: string): RunResult => ({
   durationMs: 0,
 });
 
-/** What `runSeries` would run. */
+/** The cells that `runSeries` would visit. */
 export function preview(core: Core, asked: Selection, options?: SeriesOptions): Previewed[] {
   const selection = selectionFor(asked, options);
   if (options?.mode !== 'check') assertPlanned(core.book, asked.what);

@@ -19,7 +19,10 @@ import { inRounds, type Obstacle } from '../series/rounds.ts';
 import { runSeries } from '../series/series.ts';
 import { interrupts } from '../turns.ts';
 
-const WELL = { capture: async () => ({ status: 0, output: '', timedOut: false }) } as unknown as Machine;
+const WELL = {
+  facts: async () => ({ machineId: '' }),
+  capture: async () => ({ status: 0, output: '', timedOut: false }),
+} as unknown as Machine;
 
 /** No build changes during a simulation, so the variables are computed once instead of after each event. */
 class FixedCore extends Core {

@@ -93,7 +93,7 @@ const safeguards = ({ backup, alerts }: WrittenPlan): string => `\
 ${fieldOrExample('backup', backup)}${fieldOrExample('alerts', alerts)}`;
 
 const fieldOrExample = (name: Safeguard, value: WrittenPlan[Safeguard]): string =>
-  value === undefined ? EXAMPLES[name].replace(/^(?=.)/gm, '# ') : blockText({ [name]: value }, 0, '\n');
+  value === undefined ? EXAMPLES[name].replace(/^(?=.)/gm, '# ') : blockText({ [name]: value });
 
 const machines = (plan: WrittenPlan): string => `\
 # The machines. The first one starts the cluster alone, so it has all roles:

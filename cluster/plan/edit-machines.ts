@@ -1,8 +1,10 @@
 /** Adds or removes machines for a command. Nobody sees the text of a refused change, so errors never point into it. */
+
 import { formatPlace, KfsError } from '../../base/errors.ts';
 import { placeOf, readSource } from '../../base/yaml-source.ts';
 import { editPlan, machineNames, type PlanEdit } from './edit.ts';
 import type { Plan } from './plan.ts';
+import { plainData } from './yaml-text.ts';
 
 type MachineEdit = Exclude<PlanEdit, { path: unknown }>;
 
@@ -15,7 +17,7 @@ export function editMachines(
   const { text, plan, issues } = editPlan(before, edits, file);
   if (plan) return { text, plan };
   const source = readSource(before, file);
-  const [oldNames, names] = [machineNames(before), machineNames(text)];
+  const [oldNames, names] = [machineNames(source.data), machineNames(plainData(text))];
   const firstNew = names.length - edits.filter(edit => 'addMachine' in edit).length;
   const problems = issues.map(({ path, what, next }) => {
     const [, index, key] = path;

@@ -1,3 +1,5 @@
+import { plainData } from './yaml-text.ts';
+import { valueAt } from './shape.ts';
 import assert from 'node:assert/strict';
 import {
   chmodSync,
@@ -13,261 +15,128 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import type { PlanPath } from './issue.ts';
+import type { WrittenPlan } from './schema.ts';
 import { composePlan } from './compose.ts';
 import { createPlan, editPlan, type PlanEdit, planDigest, savePlan } from './edit.ts';
-import { ONE, THREE } from './testing/plans.ts';
+import { ONE, replaced, THREE } from './testing/plans.ts';
 
 const HAND = `# my cluster
-name: home      # the name
+name: home # the name
 
 network:
-    subnet:   192.0.2.0/24   # lan
-    router:   "192.0.2.1"
-    workstation: 192.0.2.10
-    dns:
-      - 192.0.2.1  # first
-      - 192.0.2.9      # second
+  subnet: 192.0.2.0/24 # lan
+  router: "192.0.2.1"
+  workstation: 192.0.2.10
+  dns:
+    - 192.0.2.1 # first
+    - 192.0.2.9 # second
 api: {address: 192.0.2.20}
 # --- machines
 machines:
   # the big ones
   - name: n1
-    mac: 52-54-00-00-00-0A    # on the label
+    mac: 52-54-00-00-00-0A # on the label
     address: 192.0.2.21
     roles: [etcd, control, storage, node]
     disk: /dev/vda
-    data: [/dev/vdb]   # the big one
+    data: [/dev/vdb] # the big one
   # the second
-  - name: n2   # two
+  - name: n2 # two
     mac: 52:54:00:00:00:02
     address: 192.0.2.22
     roles:
-    - node
+      - node
     disk: /dev/vda
 
 # the end
 `;
 
-/** Lines that went and lines that came, in the order of the file. */
-function changes(before: string, after: string): { gone: string[]; come: string[] } {
-  const [old, now] = [before.split('\n'), after.split('\n')];
-  return { gone: old.filter(line => !now.includes(line)), come: now.filter(line => !old.includes(line)) };
-}
+const NEW = { name: 'n3', mac: '52:54:00:00:00:03', address: '192.0.2.23', roles: ['node'], disk: '/dev/sda' };
+const set = (path: PlanPath, value: unknown): PlanEdit => ({ path, value });
+const edited = (text: string, ...edits: PlanEdit[]) => editPlan(text, edits, 'cluster.yaml');
 
-const edited = (...edits: PlanEdit[]) => {
-  const result = editPlan(HAND, edits, 'cluster.yaml');
-  return { ...changes(HAND, result.text), issues: result.issues.map(({ what }) => what), plan: result.plan };
-};
-
-const NEW = {
-  name: 'n3',
-  mac: '52:54:00:00:00:03',
-  address: '192.0.2.23',
-  roles: ['node'],
-  disk: '/dev/sda',
-  data: [],
-};
-
-const EDITS: [why: string, edit: PlanEdit, gone: string[], come: string[]][] = [
+const EDITS: [edit: PlanEdit, from: string, to: string][] = [
+  [set(['name'], 'away'), 'home #', 'away #'],
+  [set(['network', 'router'], '192.0.2.2'), '"192.0.2.1"', '"192.0.2.2"'],
+  [set(['machines', 0, 'data'], ['/dev/vdb', '/dev/vdc']), '[/dev/vdb]', '[/dev/vdb, /dev/vdc]'],
+  [set(['network', 'dns'], ['192.0.2.7', '192.0.2.9']), '- 192.0.2.1', '- 192.0.2.7'],
+  [set(['machines', 1, 'roles'], ['node', 'storage']), '- node\n', '- node\n      - storage\n'],
+  [set(['network', 'dns'], ['192.0.2.1']), '    - 192.0.2.9 # second\n', ''],
+  [set(['network', 'dns', 1], null), '    - 192.0.2.9 # second\n', ''],
+  [set(['network', 'dns'], null), '  dns:\n    - 192.0.2.1 # first\n    - 192.0.2.9 # second\n', ''],
+  [set(['api', 'name'], 'k.kfs.home.arpa'), '.20}', '.20, name: k.kfs.home.arpa}'],
+  [set(['ssh', 'user'], 'joe'), '\n# the end', 'ssh:\n  user: joe\n\n# the end'],
+  [set(['network', 'time'], ['time.example.org']), 'api:', '  time: [time.example.org]\napi:'],
   [
-    'a text, its comment stays',
-    { path: ['name'], value: 'away' },
-    ['name: home      # the name'],
-    ['name: away      # the name'],
-  ],
-  [
-    'a text in quotes keeps them',
-    { path: ['network', 'router'], value: '192.0.2.2' },
-    ['    router:   "192.0.2.1"'],
-    ['    router:   "192.0.2.2"'],
-  ],
-  [
-    'a list in one line stays in one',
-    { path: ['machines', 0, 'data'], value: ['/dev/vdb', '/dev/vdc'] },
-    ['    data: [/dev/vdb]   # the big one'],
-    ['    data: [/dev/vdb, /dev/vdc]   # the big one'],
-  ],
-  [
-    'an item of a list in lines',
-    { path: ['network', 'dns'], value: ['192.0.2.7', '192.0.2.9'] },
-    ['      - 192.0.2.1  # first'],
-    ['      - 192.0.2.7  # first'],
-  ],
-  [
-    'an item more in a list in lines',
-    { path: ['machines', 1, 'roles'], value: ['node', 'storage'] },
-    [],
-    ['    - storage'],
-  ],
-  [
-    'an item fewer in a list in lines',
-    { path: ['network', 'dns'], value: ['192.0.2.1'] },
-    ['      - 192.0.2.9      # second'],
-    [],
-  ],
-  [
-    'one item by its place',
-    { path: ['network', 'dns', 1], value: null },
-    ['      - 192.0.2.9      # second'],
-    [],
-  ],
-  [
-    'a list in lines removed',
-    { path: ['network', 'dns'], value: null },
-    ['    dns:', '      - 192.0.2.1  # first', '      - 192.0.2.9      # second'],
-    [],
-  ],
-  [
-    'a new field of a group in one line',
-    { path: ['api', 'name'], value: 'k.kfs.home.arpa' },
-    ['api: {address: 192.0.2.20}'],
-    ['api: {address: 192.0.2.20, name: k.kfs.home.arpa}'],
-  ],
-  ['a new group', { path: ['ssh', 'user'], value: 'joe' }, [], ['ssh:', '  user: joe']],
-  [
-    'a new field of a group',
-    { path: ['network', 'time'], value: ['time.example.org'] },
-    [],
-    ['    time: [time.example.org]'],
-  ],
-  [
-    'a machine added',
     { addMachine: NEW },
-    [],
-    [
-      '  - name: n3',
-      '    mac: 52:54:00:00:00:03',
-      '    address: 192.0.2.23',
-      '    roles: [node]',
-      '    disk: /dev/sda',
-      '    data: []',
-    ],
+    '\n# the end',
+    `  - name: n3\n    mac: ${NEW.mac}\n    address: 192.0.2.23\n    roles: [node]\n    disk: /dev/sda\n\n# the end`,
   ],
 ];
 
-for (const [why, edit, gone, come] of EDITS) {
-  test(`an edit changes its own place alone: ${why}`, () => {
-    const result = edited(edit);
-    assert.deepEqual(result.gone, gone);
-    assert.deepEqual(result.come, come);
-  });
-}
+test('an edit changes only its own place, and keeps the style of lists and quotes', () => {
+  for (const [edit, from, to] of EDITS) assert.equal(edited(HAND, edit).text, replaced(HAND, from, to));
+});
 
 test('a removed machine takes the comment above it only if that is about no other', () => {
-  const without = (comment: string) =>
-    editPlan(HAND.replace('the second', comment), [{ removeMachine: 'n2' }], 'c').text;
+  const without = (comment: string) => edited(HAND.replace('the second', comment), { removeMachine: 'n2' }).text;
   assert.equal(without('n2 is borrowed'), HAND.replace(/ {2}# the second[\s\S]*vda\n\n/, '\n'));
   for (const comment of ['rack 2', 'n2 and n1 share a fuse', '- name: attic', 'a sentence about\n  # n2'])
     assert.ok(without(comment).endsWith(`  # ${comment}\n\n# the end\n`), comment);
 });
 
 test('a removed first machine leaves the comment on the list', () => {
-  const { text } = editPlan(HAND, [{ removeMachine: 'n1' }], 'cluster.yaml');
-  assert.ok(text.includes('  # the big ones\n  # the second\n  - name: n2   # two\n'), text);
+  const { text } = edited(HAND, { removeMachine: 'n1' });
+  assert.ok(text.includes('  # the big ones\n  # the second\n  - name: n2 # two\n'), text);
 });
 
 test('every machine can go and another come', () => {
-  const { plan, issues, text } = editPlan(
-    HAND,
-    [
-      { removeMachine: 'n1' },
-      { removeMachine: 'n2' },
-      { addMachine: { ...NEW, roles: ['etcd', 'control', 'node'] } },
-    ],
-    'cluster.yaml',
-  );
-  assert.deepEqual(issues, []);
-  assert.deepEqual(
-    plan?.machines.map(({ name }) => name),
-    ['n3'],
-  );
+  const addMachine = { ...NEW, roles: ['etcd', 'control', 'node'] };
+  const { plan, text } = edited(HAND, { removeMachine: 'n1' }, { removeMachine: 'n2' }, { addMachine });
+  assert.equal(plan?.machines.map(({ name }) => name).join(), 'n3');
   assert.ok(text.includes('# the end'));
 });
 
 test('edits that make a wrong plan return the text and what is wrong with it, at its new line', () => {
-  const { plan, issues, text } = editPlan(
-    HAND,
-    [
-      { path: ['network', 'dns'], value: null },
-      { path: ['machines', 1, 'address'], value: '192.0.2.21' },
-    ],
-    'c',
-  );
+  const edits = [set(['network', 'dns'], null), set(['machines', 1, 'address'], '192.0.2.21')];
+  const { plan, issues, text } = edited(HAND, ...edits);
   assert.equal(plan, undefined);
   assert.equal(issues.length, 1);
   assert.match(text.split('\n')[(issues[0]?.place.line ?? 0) - 1] ?? '', /address: 192\.0\.2\.21/);
 });
 
 test('a value that YAML would read as something else is put in quotes', () => {
-  for (const value of ['yes: no', '# not a comment', '12', 'a, b', '[x', '- x', 'null', '', "it's", '"']) {
-    const { text } = editPlan(
-      HAND,
-      [
-        { path: ['machines', 0, 'disk'], value },
-        { path: ['api', 'address'], value },
-        { path: ['network', 'router'], value },
-      ],
-      'c',
-    );
-    const again = editPlan(text, [{ path: ['name'], value: 'home' }], 'c');
-    assert.doesNotMatch(again.issues.map(({ what }) => what).join(), /YAML/, value);
-    assert.equal(changes(HAND, text).come.length, 3, text);
-  }
+  for (const value of ['yes: no', '# not a comment', '12', 'a, b', '[x', '- x', 'null', '', "it's", '"'])
+    for (const path of [['name'], ['api', 'address'], ['network', 'router']])
+      assert.equal(valueAt(plainData(edited(HAND, set(path, value)).text), path), value);
 });
 
 test('a set of nothing new changes no byte', () => {
-  for (const text of [HAND, ONE, THREE]) {
-    assert.equal(
-      editPlan(
-        text,
-        [
-          { path: ['name'], value: 'home' },
-          { path: ['machines', 0, 'data'], value: ['/dev/vdb'] },
-        ],
-        'c',
-      ).text,
-      text,
-    );
-  }
+  for (const text of [HAND.replaceAll(' #', '    #'), ONE, THREE])
+    assert.equal(edited(text, set(['name'], 'home'), set(['machines', 0, 'data'], ['/dev/vdb'])).text, text);
 });
 
 test('lines that end in CR LF go on doing so', () => {
-  const { text } = editPlan(
-    ONE.replaceAll('\n', '\r\n'),
-    [{ addMachine: NEW }, { path: ['name'], value: 'away' }],
-    'c',
-  );
+  const { text } = edited(ONE.replaceAll('\n', '\r\n'), { addMachine: NEW }, set(['name'], 'away'));
   assert.doesNotMatch(text, /[^\r]\n/);
   assert.match(text, /name: away\r\n/);
 });
 
-test('the plan that init writes keeps every comment through a change of every kind', () => {
-  const text = composePlan({
-    name: 'home',
-    network: { subnet: '192.0.2.0/24', router: '192.0.2.1', workstation: '192.0.2.10' },
-    api: { address: '192.0.2.20' },
-    machines: [{ ...NEW, roles: ['etcd', 'control', 'node'] }],
-  });
-  const after = editPlan(
-    text,
-    [
-      { addMachine: { ...NEW, name: 'n4', mac: '52:54:00:00:00:04', address: '192.0.2.24' } },
-      { path: ['ssh', 'key'], value: '~/.ssh/id' },
-      { path: ['versions', 'etcd'], value: '3.6.9' },
-    ],
-    'c',
-  );
+test('the plan that init writes keeps every comment, and all but the spaces before them', () => {
+  const text = composePlan(plainData(ONE) as WrittenPlan);
+  const edits = [set(['ssh', 'key'], '~/.ssh/id'), set(['versions', 'etcd'], '3.6.9')];
+  const after = edited(text, { addMachine: NEW }, ...edits);
   assert.deepEqual(after.issues, []);
-  const comments = (of: string) => of.match(/#.*$/gm) ?? [];
-  assert.deepEqual(comments(after.text), comments(text));
+  const undone = edited(after.text, { removeMachine: 'n3' }, set(['ssh', 'key'], null), set(['versions', 'etcd'], null));
+  assert.equal(undone.text, text.replace(/(\S) +#/g, '$1 #'));
 });
 
 test('text that is not YAML, an alias and an unknown machine are refused, not guessed', () => {
-  assert.throws(() => editPlan('name: "', [{ path: ['name'], value: 'x' }], 'c'), { code: 'refused' });
-  assert.throws(() => editPlan('a: &x {b: 1}\nc: *x\n', [{ path: ['c', 'b'], value: 2 }], 'c'), {
-    code: 'refused',
-  });
-  assert.throws(() => editPlan(ONE, [{ removeMachine: 'n7' }], 'c'), { code: 'refused' });
+  assert.throws(() => edited('name: "', set(['name'], 'x')), { code: 'refused' });
+  assert.throws(() => edited('a: *x', set(['name'], 'x')), { code: 'refused' });
+  assert.throws(() => edited('a: &x {b: 1}\nc: *x\n', set(['c', 'b'], 2)), { code: 'refused' });
+  assert.throws(() => edited(ONE, { removeMachine: 'n7' }), { code: 'refused' });
 });
 
 function planFile(t: TestContext): string {

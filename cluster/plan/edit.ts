@@ -1,7 +1,5 @@
-/**
- * The Plan page's way to change the file that a person also edits: only the changed places of the text are
- * replaced, so that comments, order and alignment stay.
- */
+/** How the page Plan and the commands change the file that a person also edits. */
+
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { KfsError } from '../../base/errors.ts';
@@ -10,7 +8,8 @@ import { migratePlan, PLAN_FORMAT } from '../migrations/plan.ts';
 import type { PlanPath } from './issue.ts';
 import { type ParsedPlan, parsePlan, readPlanText } from './load.ts';
 import { withPlanLock } from './lock.ts';
-import { removePath, setPath } from './splice.ts';
+import { valueAt } from './shape.ts';
+import { YamlEditor } from './yaml-editor.ts';
 import { plainData } from './yaml-text.ts';
 
 /** A value of null removes the field, or the item of a list; a path one past a list's end adds to it. */
@@ -30,7 +29,8 @@ export const planDigest = (text: string): string => createHash('sha256').update(
 
 /** In order, each on the result of the one before; the issues are those of the end. Writes nothing. */
 export function editPlan(text: string, edits: PlanEdit[], file: string): Edited {
-  const edit = (from: string) => edits.reduce(applyEdit, from);
+  const edit = (from: string) =>
+    edits.length > 0 ? String(edits.reduce(applyEdit, new YamlEditor(from))) : from;
   const asWritten = edit(text);
   // An edit means what it says today. The file keeps its older format as long as that makes no difference.
   const edited =
@@ -42,30 +42,35 @@ const meansOther = (text: string): boolean => migratePlan(plainData(text)).dropp
 
 /** The same plan in today's format. */
 export function migratedText(text: string): string {
-  const { dropped } = migratePlan(plainData(text));
-  return dropped.reduce((current, path) => removePath(current, path), setPath(text, ['format'], PLAN_FORMAT));
+  const editor = new YamlEditor(text);
+  editor.set(['format'], PLAN_FORMAT);
+  for (const path of migratePlan(plainData(text)).dropped) editor.remove(path);
+  return String(editor);
 }
 
-function applyEdit(text: string, edit: PlanEdit): string {
-  if ('path' in edit) {
-    const empty = edit.value === null || edit.value === undefined;
-    return empty ? removePath(text, edit.path) : setPath(text, edit.path, edit.value);
-  }
-  if ('addMachine' in edit) return setPath(text, ['machines', machineNames(text).length], edit.addMachine);
-  const names = machineNames(text);
-  const index = names.indexOf(edit.removeMachine);
+function applyEdit(editor: YamlEditor, edit: PlanEdit): YamlEditor {
+  if ('removeMachine' in edit) removeMachine(editor, edit.removeMachine);
+  else if ('addMachine' in edit)
+    editor.set(['machines', machineNames(editor.data()).length], edit.addMachine);
+  else if (edit.value === null || edit.value === undefined) editor.remove(edit.path);
+  else editor.set(edit.path, edit.value);
+  return editor;
+}
+
+function removeMachine(editor: YamlEditor, name: string): void {
+  const names = machineNames(editor.data());
+  if (!names.includes(name))
+    throw new KfsError('refused', `the plan has no machine ${name}`, { next: 'reload the page' });
   // Any other comment may be a heading for several machines, or a machine that is commented out.
-  const isOwn = (comment: string): boolean => {
+  editor.remove(['machines', names.indexOf(name)], comment => {
     const [first, ...others] = comment.trim().split(/[^\w-]+/);
-    return first === edit.removeMachine && !others.some(word => names.includes(word));
-  };
-  if (index >= 0) return removePath(text, ['machines', index], isOwn);
-  throw new KfsError('refused', `the plan has no machine ${edit.removeMachine}`, { next: 'reload the page' });
+    return first === name && !others.some(word => names.includes(word));
+  });
 }
 
 /** Read leniently: the text may be wrong in other places, which is what is being corrected. */
-export function machineNames(text: string): unknown[] {
-  const machines = plainData(text).machines;
+export function machineNames(data: unknown): unknown[] {
+  const machines = valueAt(data, ['machines']);
   return Array.isArray(machines) ? machines.map(machine => machine?.name) : [];
 }
 

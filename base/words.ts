@@ -23,3 +23,12 @@ export function formatSize(bytes: number): string {
 
 /** Where most programs say why they have failed. */
 export const lastLine = (output: string): string => output.trim().split('\n').at(-1)!.trim();
+
+/** For a sentence that shouldn't change every second. */
+export function longAgo(at: number, now: number): string {
+  const minutes = Math.floor((now - at) / 60_000);
+  if (minutes < 1) return 'less than a minute ago';
+  if (minutes < 120) return `${count(minutes, 'minute')} ago`;
+  const hours = Math.floor(minutes / 60);
+  return `${hours < 48 ? count(hours, 'hour') : count(Math.floor(hours / 24), 'day')} ago`;
+}

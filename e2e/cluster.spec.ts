@@ -47,7 +47,7 @@ test('each part appears when the machines get it, and links to its chapter', asy
   // The sshds keep their own host keys.
   init(loadPlan(paths.plan), { ...paths, knownHosts: `${paths.knownHosts}.unused` });
   stopApi = await startApiServer(paths, loadPlan(paths.plan));
-  await expect(part(page, 'ceph')).toContainText(/3 of 3 disks up.*Pools keep 3 replicas.*of 30\.0 GiB used/);
+  await expect(part(page, 'ceph')).toContainText(/3 of 3 disks up.*Pools keep 3 replicas.*of 30 GiB used/);
   await expect(part(page, 'kubernetes')).toContainText('3 of 3 nodes ready');
   await expect(part(page, 'certificates')).toContainText(/expires in \d+ days/);
   await expect(box(page, 'n2')).toContainText(/Node.*Ready.*kube-network-policies.*kubelet\sv1\./);

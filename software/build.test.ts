@@ -147,7 +147,7 @@ test('that there is no room for all of it is said before anything is compiled', 
   const started = buildAll([testComponent(testFolder(t), 'huge', names)], with_(builder));
   await assert.rejects(started, {
     code: 'disk-full',
-    message: /^building 20000 programs from source needs 14000\.0 GiB in .*, but only [\d.]+ GiB are free$/,
+    message: /^building 20000 programs from source needs 13\.6 TiB in .*, but only [\d.]+ .iB are free$/,
     next: /free some space there, or set XDG_CACHE_HOME/,
   });
   assert.deepEqual(builder.compiled, []);

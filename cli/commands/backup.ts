@@ -1,4 +1,5 @@
 /** `kfs backup`: lists, starts, and checks the cluster's backups. */
+import { formatSize } from '../../base/words.ts';
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
 import {
@@ -82,8 +83,8 @@ async function list(command: Command): Promise<void> {
   const rows = backups.map(one => [
     one.id,
     timeOf(one),
-    mebibytes(one.bytes),
-    mebibytes(one.added),
+    formatSize(one.bytes),
+    formatSize(one.added),
     one.complete === null ? 'unknown' : one.complete ? 'yes' : 'NO',
   ]);
   const text =
@@ -126,5 +127,3 @@ async function run(
   }
   printResult(context, { dryRun, command: program }, dryRun ? `would run: ${program.join(' ')}` : '');
 }
-
-const mebibytes = (bytes: number): string => `${Math.ceil(bytes / 2 ** 20).toLocaleString('en')} MiB`;

@@ -1,5 +1,6 @@
 /** `kfs image …`: the machines' operating system, their configs, and the stick. */
 
+import { formatSize } from '../../base/words.ts';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Command } from 'commander';
@@ -153,11 +154,10 @@ async function describe(folder: string): Promise<Described> {
 }
 
 function print(image: Described, json: boolean): void {
-  const mib = (bytes: number) => `${Math.round(bytes / 2 ** 20)} MiB`;
   const lines = [
     `folder    ${image.folder}`,
     `sha256    ${image.digest}`,
-    `size      ${mib(image.compressed)} compressed, ${mib(image.size)} on the disk`,
+    `size      ${formatSize(image.compressed)} compressed, ${formatSize(image.size)} on the disk`,
     `packages  ${image.packages}, listed in packages.txt`,
   ];
   printResult({ json }, { built: true, ...image }, lines.join('\n'));

@@ -1,5 +1,6 @@
 /** `kfs lint`: what is wrong with the book, each with its line and how to fix it. */
 
+import { count } from '../../base/words.ts';
 import { join, relative, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { KNOWN_STEPS } from '../../cluster/known-steps.ts';
@@ -64,5 +65,3 @@ function withPathFromHere(finding: Finding, book: string): Finding {
   const path = relative(process.cwd(), resolve(book, finding.place.file));
   return { ...finding, place: { ...finding.place, file: path } };
 }
-
-const count = (number: number, word: string): string => `${number} ${word}${number === 1 ? '' : 's'}`;

@@ -1,4 +1,5 @@
 /** `kfs mirror serve|verify|index|list`. */
+import { formatSize } from '../../base/words.ts';
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
 import { onInterrupt } from '../../base/interrupt.ts';
@@ -95,9 +96,7 @@ async function list({ paths, json }: Globals): Promise<void> {
   const rows = await listMirror(paths.mirror);
   if (json) return void process.stdout.write(`${JSON.stringify(rows, null, 2)}\n`);
   for (const { path, files, bytes } of rows)
-    process.stdout.write(`${path.padEnd(44)} ${mebibytes(bytes).padStart(10)}  ${files.join(' ')}\n`);
+    process.stdout.write(`${path.padEnd(44)} ${formatSize(bytes).padStart(10)}  ${files.join(' ')}\n`);
   const total = rows.reduce((sum, row) => sum + row.bytes, 0);
-  process.stdout.write(`${'total'.padEnd(44)} ${mebibytes(total).padStart(10)}\n`);
+  process.stdout.write(`${'total'.padEnd(44)} ${formatSize(total).padStart(10)}\n`);
 }
-
-const mebibytes = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(bytes < 10 * 2 ** 20 ? 1 : 0)} MiB`;

@@ -1,4 +1,5 @@
 /** `kfs trash`: lists and erases deleted volumes and namespaces. */
+import { formatSize } from '../../base/words.ts';
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
 import { claimOf, requireTrash, type TrashContents } from '../../cluster/operate/undo/trash.ts';
@@ -43,7 +44,7 @@ const tableOf = (entries: ReturnType<typeof entriesOf>): string =>
     ['DELETED', 'KIND', 'NAME', 'SIZE'],
     ...entries.map(({ kind, name, time, bytes }) => [
       ...[utc(time), kind, name],
-      kind === 'volume' ? `${Math.ceil(bytes / 2 ** 20)} MiB` : '',
+      kind === 'volume' ? formatSize(bytes) : '',
     ]),
   ]).trimEnd();
 

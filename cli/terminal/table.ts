@@ -1,6 +1,8 @@
+import { stripVTControlCharacters } from 'node:util';
+
 /** Columns as wide as their widest cell; colours take no width. */
 export function table(rows: string[][]): string {
-  const width = (text: string) => text.replace(COLOURS, '').length;
+  const width = (text: string) => stripVTControlCharacters(text).length;
   const widths = rows[0]?.map((_, column) => Math.max(...rows.map(row => width(row[column] ?? '')))) ?? [];
   const line = (row: string[]) =>
     row
@@ -9,5 +11,3 @@ export function table(rows: string[][]): string {
       .trimEnd();
   return rows.map(row => `${line(row)}\n`).join('');
 }
-
-const COLOURS = new RegExp(`${String.fromCharCode(27)}\\[[0-9;]*m`, 'g');

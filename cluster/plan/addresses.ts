@@ -1,5 +1,6 @@
 /** IPv4 addresses and ranges as numbers: just enough arithmetic to judge a plan. IPv6 is out of its scope. */
 import { isIPv4 } from 'node:net';
+import ipaddr from 'ipaddr.js';
 
 export interface Range {
   /** First address, e.g. the network's own. */
@@ -9,14 +10,13 @@ export interface Range {
   bits: number;
 }
 
-/** Undefined for anything but four decimal numbers. */
-export function parseAddress(text: unknown): number | undefined {
-  if (typeof text !== 'string' || !isIPv4(text)) return undefined;
-  return text.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
-}
+const numberOf = ({ octets }: ipaddr.IPv4): number => Buffer.from(octets).readUInt32BE();
 
-export const formatAddress = (address: number): string =>
-  [24, 16, 8, 0].map(shift => Math.floor(address / 2 ** shift) % 256).join('.');
+/** Undefined for anything but four decimal numbers. The library would also take `10.1` and `010.0.0.1`. */
+export const parseAddress = (text: unknown): number | undefined =>
+  typeof text === 'string' && isIPv4(text) ? numberOf(ipaddr.IPv4.parse(text)) : undefined;
+
+export const formatAddress = (address: number): string => ipaddr.IPv4.parse(String(address)).toString();
 
 /** `FIRST-LAST`; undefined when it is none, or written the wrong way round. */
 export function parseSpan(text: unknown): { first: number; last: number } | undefined {
@@ -28,13 +28,10 @@ export function parseSpan(text: unknown): { first: number; last: number } | unde
 /** `10.0.0.0/24`; undefined when it is not of that form. Host bits are dropped: compare with `formatRange`. */
 export function parseRange(text: unknown): Range | undefined {
   if (typeof text !== 'string') return undefined;
-  const match = /^([\d.]+)\/(\d|[12]\d|3[0-2])$/.exec(text);
-  const address = parseAddress(match?.[1]);
-  if (address === undefined) return undefined;
-  const bits = Number(match?.[2]);
-  const size = 2 ** (32 - bits);
-  const first = Math.floor(address / size) * size;
-  return { first, last: first + size - 1, bits };
+  const [, address = '', bits] = /^([\d.]+)\/(\d|[12]\d|3[0-2])$/.exec(text) ?? [];
+  if (!isIPv4(address)) return undefined;
+  const first = numberOf(ipaddr.IPv4.networkAddressFromCIDR(text));
+  return { first, last: numberOf(ipaddr.IPv4.broadcastAddressFromCIDR(text)), bits: Number(bits) };
 }
 
 export const formatRange = (range: Range): string => `${formatAddress(range.first)}/${range.bits}`;
@@ -50,15 +47,9 @@ export const overlap = (one: Span, other: Span): boolean =>
   one.first <= other.last && other.first <= one.last;
 
 /** `255.255.255.0` for `10.0.0.0/24`. */
-export function netmaskOf(range: string): string {
-  const parsed = parseRange(range);
-  if (!parsed) throw new Error(`not an IPv4 range: ${range}`);
-  return formatAddress(2 ** 32 - sizeOf(parsed));
-}
+export const netmaskOf = (range: string): string =>
+  ipaddr.IPv4.subnetMaskFromPrefixLength(ipaddr.IPv4.parseCIDR(range)[1]).toString();
 
 /** The nth address of a range, counted from its first: 1 is the first that can be used. */
-export function nthAddress(range: string, n: number): string {
-  const parsed = parseRange(range);
-  if (!parsed) throw new Error(`not an IPv4 range: ${range}`);
-  return formatAddress(parsed.first + n);
-}
+export const nthAddress = (range: string, n: number): string =>
+  formatAddress(numberOf(ipaddr.IPv4.networkAddressFromCIDR(range)) + n);

@@ -2,6 +2,7 @@
  * Which disk is usable and which is best, for plans from reports and for zero touch. The report and the installer read
  * the same limits. Pure.
  */
+import { formatSize } from '../../base/words.ts';
 import LIMITS from '../../software/os-image/dracut/35kfs/disk-limits.json' with { type: 'json' };
 import { SYSTEM_DISK } from './plan.ts';
 
@@ -30,7 +31,6 @@ export interface Chosen {
 export type Use = 'system' | 'shared' | 'data';
 
 const GIB = 2 ** 30;
-const gib = ({ size }: FoundDisk): string => `${Math.floor((size / GIB) * 10) / 10} GiB`;
 
 //#region choose
 const isUpgradable = ({ size }: FoundDisk): boolean => size >= LIMITS.upgradableGiB * GIB;
@@ -45,7 +45,7 @@ export function unfit(disk: FoundDisk, use: Use): string | undefined {
     shared: 'a disk for both the system and Ceph',
     data: 'a data disk',
   }[use];
-  return disk.size < least * GIB ? `has ${gib(disk)}, but ${what} needs ${least} GiB` : undefined;
+  return disk.size < least * GIB ? `has ${formatSize(disk.size)}, but ${what} needs ${least} GiB` : undefined;
 }
 
 /** Why kfs never chooses the disk by itself. */
@@ -97,7 +97,7 @@ export function chooseDisks(disks: FoundDisk[], data?: string[]): (Chosen & { no
   const chosen = dataDisks(system, others);
   for (const disk of others.filter(({ path }) => !chosen.includes(path))) {
     const reason =
-      unsound(disk) ?? unfit(disk, 'data') ?? `has only ${gib(disk)}, so a part of the system disk is better`;
+      unsound(disk) ?? unfit(disk, 'data') ?? `has only ${formatSize(disk.size)}, so a part of the system disk is better`;
     notes.push(`${disk.path} stays unused, because it ${reason}`);
   }
   if (chosen.length === 0) notes.push(`there is no room for Ceph: ${system.path} ${unfit(system, 'shared')}`);

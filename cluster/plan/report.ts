@@ -1,4 +1,5 @@
 /** From the report in which a machine describes itself (`kfs-report.jq`) to its fields in the plan. */
+import { formatSize } from '../../base/words.ts';
 import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { z } from 'zod';
@@ -149,7 +150,7 @@ const listed = (disks: Disk[]): string =>
   disks
     .map(
       one =>
-        `${serialOf(one) ?? one.path} (${[`${Math.round(one.size / 2 ** 30)} GiB`, ...(one.contents ?? [])].join(', ')})`,
+        `${serialOf(one) ?? one.path} (${[formatSize(one.size), ...(one.contents ?? [])].join(', ')})`,
     )
     .join('; ')
     .replace(/\p{Cc}/gu, '?');

@@ -9,7 +9,6 @@ const whole = (pattern: string): RegExp => new RegExp(`(?<!\\w)(?:${pattern})(?!
 
 /** As latin1, every byte of a file that is no text stays what it is. */
 const asBytes = (folder: string): string => Buffer.from(folder).toString('latin1');
-const literal = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 
 /** What happened stays as it was recorded. A transcript must also keep the length that its timing and digest state. */
 const HISTORY = /\/(journal|transcripts)\/[^/]+\.(sqlite(-\w+)?|raw|timing)$/;
@@ -19,7 +18,7 @@ export async function relocate(paths: string[], moves: Record<string, string>): 
   if (Object.entries(moves).every(([from, to]) => from === to)) return;
   const places = new Map(Object.entries(moves).map(([from, to]) => [asBytes(from), asBytes(to)]));
   const longestFirst = [...places.keys()].sort((one, other) => other.length - one.length);
-  const folders = whole(longestFirst.map(literal).join('|'));
+  const folders = whole(longestFirst.map(RegExp.escape).join('|'));
   for (const file of (await Promise.all(paths.map(filesAt))).flat()) {
     if (HISTORY.test(file)) continue;
     const { size, atime, mtime } = await stat(file);

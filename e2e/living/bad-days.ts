@@ -63,7 +63,7 @@ fails kfs --state "$KFS_STATE/none" restore workstation '${repositoryOf(cluster.
 kfs backup now`);
   return lacking(
     said,
-    /MiB +NO/,
+    /(iB|bytes) +NO/,
     /data-ledger-0 +block .* NO/,
     /couldn't be read then/,
     /newest complete one is/,

@@ -2,6 +2,7 @@
  * The user's cache folder, and the one way in which something gets into it: made beside its final name, under
  * a lock, and renamed when it is whole. What has its final name was complete when it got it.
  */
+import { formatSize } from '../../base/words.ts';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, open, readFile, rename, rm, statfs } from 'node:fs/promises';
@@ -110,10 +111,9 @@ export async function needSpace(
 ): Promise<void> {
   const { bavail, bsize } = await statfs(folder);
   if (bavail * bsize >= bytes) return;
-  const gib = (n: number) => `${(n / 2 ** 30).toFixed(1)} GiB`;
   throw new KfsError(
     'disk-full',
-    `${what} needs ${gib(bytes)} in ${folder}, but only ${gib(bavail * bsize)} are free`,
+    `${what} needs ${formatSize(bytes)} in ${folder}, but only ${formatSize(bavail * bsize)} are free`,
     { next },
   );
 }

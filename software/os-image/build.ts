@@ -14,7 +14,7 @@ import { discard } from '../builder/discard.ts';
 import { debianMirror, explainSecurityArchive, imageSources } from '../builder/mirror.ts';
 import { fetchPublished } from '../published/fetch.ts';
 import { isFetched } from '../published/list.ts';
-import { adoptImage, changedImageFiles, listDigests } from './digests.ts';
+import { changedImageFiles, listDigests } from './digests.ts';
 import { ensureLoaders } from './loaders.ts';
 
 /** The date of every file that has none of its own: the image does not depend on the day it is made. */
@@ -48,7 +48,6 @@ export async function ensureImage({
   forLab,
 }: ImageOptions = {}): Promise<string> {
   const path = imageFolder();
-  await adoptImage(path);
   const wanted = {
     path,
     what: 'the operating-system image',
@@ -76,7 +75,6 @@ export async function madeImage(only?: readonly string[]): Promise<string> {
   const path = imageFolder();
   if (!existsSync(path))
     throw new KfsError('image-failed', "the image isn't built yet", { next: 'kfs image build' });
-  await adoptImage(path);
   const changed = await changedImageFiles(path, only);
   if (changed.length === 0) return path;
   const message = `the image has changed since it was built: ${changed.join(', ')}`;

@@ -6,14 +6,14 @@ import { mirrorSums, verifyMirror } from '../mirror-contents.ts';
 import { testFolder } from '../testing/folder.ts';
 import { testImage } from '../testing/os-image.ts';
 import { ensureImage, imageFolder, madeImage } from './build.ts';
-import { changedImageFiles, listDigests } from './digests.ts';
+import { listDigests } from './digests.ts';
 import { IMAGE_PATH, placeImage } from './place.ts';
 
-/** In a cache of the test's own. Without its list an image is as it was made before there were lists. */
-async function imageInCache(t: TestContext, { listed }: { listed: boolean }) {
+/** In a cache of the test's own. */
+async function imageInCache(t: TestContext) {
   const mirror = join(testFolder(t), 'mirror');
   const image = testImage(imageFolder(), 'today');
-  if (listed) await listDigests(image);
+  await listDigests(image);
   return { mirror, image };
 }
 
@@ -29,7 +29,7 @@ async function reason(): Promise<string> {
 }
 
 test('a file of the image that changed or went away is not taken for what was made', async t => {
-  const { image } = await imageInCache(t, { listed: true });
+  const { image } = await imageInCache(t);
   assert.equal(await reason(), 'it is taken as it is');
   for (const name of ['os.raw.zst', 'os.raw.zst.sha256', 'initrd', 'ignition-validate']) {
     const good = readFileSync(join(image, name));
@@ -49,28 +49,9 @@ test('a file of the image that changed or went away is not taken for what was ma
   assert.match(await reason(), /image again, because vmlinuz has changed/);
 });
 
-test('an image that was made before there were lists is taken if its digest of then is right', async t => {
-  const { image } = await imageInCache(t, { listed: false });
-  assert.equal(await reason(), 'it is taken as it is');
-  assert.ok(existsSync(join(image, 'SHA256SUMS')));
-  appendFileSync(join(image, 'initrd'), 'x');
-  assert.deepEqual(await changedImageFiles(image), ['initrd']);
-});
-
-test('one of which the digest of then is wrong, or a part is missing, is not', async t => {
-  const { image } = await imageInCache(t, { listed: false });
-  appendFileSync(join(image, 'os.raw.zst'), 'x');
-  assert.match(await reason(), /image again, because os\.raw\.zst has changed/);
-  const damages = [
-    () => rmSync(join(image, 'initrd')),
-    () => writeFileSync(join(image, 'os.raw.zst.sha256'), 'half'),
-  ];
-  for (const damage of damages) {
-    rmSync(image, { recursive: true });
-    testImage(image, 'today');
-    damage();
-    assert.match(await reason(), /image again, because SHA256SUMS has changed/);
-  }
+test('an image without its list is built again', async t => {
+  rmSync(join((await imageInCache(t)).image, 'SHA256SUMS'));
+  assert.match(await reason(), /image again, because SHA256SUMS has changed/);
 });
 
 test('that no image is made is said as such', async t => {
@@ -79,7 +60,7 @@ test('that no image is made is said as such', async t => {
 });
 
 test("a copy in the mirror that changed is placed anew, and the mirror's list is that of the making", async t => {
-  const { image, mirror } = await imageInCache(t, { listed: true });
+  const { image, mirror } = await imageInCache(t);
   const copy = join(mirror, IMAGE_PATH, 'initrd');
   await placeImage(image, mirror);
   const sums = await mirrorSums(mirror);
@@ -93,7 +74,7 @@ test("a copy in the mirror that changed is placed anew, and the mirror's list is
 });
 
 test('damage to a file that cache and mirror share is not written into the lists as if it were right', async t => {
-  const { image, mirror } = await imageInCache(t, { listed: true });
+  const { image, mirror } = await imageInCache(t);
   await placeImage(image, mirror);
   appendFileSync(join(image, 'os.raw.zst'), 'x');
   await placeImage(image, mirror);

@@ -1,5 +1,6 @@
 /** `kfs software build`, `verify`, `pin`, and `status`. */
 
+import { formatSize } from '../../../base/words.ts';
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -163,7 +164,7 @@ async function status({ json }: Globals): Promise<void> {
   }
   if (json) return void process.stdout.write(`${JSON.stringify(rows, null, 2)}\n`);
   for (const { name, version, about, optional, built, bytes } of rows) {
-    const size = built ? `${Math.round(bytes / 2 ** 20)} MiB` : '';
+    const size = built ? formatSize(bytes) : '';
     process.stdout.write(
       `${built ? '✔' : '·'} ${name.padEnd(23)} ${version.padEnd(8)} ${size.padStart(8)}  ${about}${optional ? ' Only when asked for.' : ''}\n`,
     );

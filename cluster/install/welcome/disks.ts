@@ -1,4 +1,5 @@
 /** The disks of a machine that describes itself over the network. Pure. */
+import { formatSize } from '../../../base/words.ts';
 import { chooseDisks, type FoundDisk } from '../../plan/choose-disks.ts';
 
 /** The same form as a plan demands: whatever else a machine says of itself gets no further. */
@@ -19,7 +20,7 @@ export const parseDisks = (text: string): FoundDisk[] =>
 export function chooseUnattended(disks: FoundDisk[]): ReturnType<typeof chooseDisks> {
   if (disks.every(({ empty }) => empty)) return chooseDisks(disks);
   const listed = disks.map(
-    ({ path, size, empty }) => `${path}, ${Math.round(size / 2 ** 30)} GiB, ${empty ? 'empty' : 'in use'}`,
+    ({ path, size, empty }) => `${path}, ${formatSize(size)}, ${empty ? 'empty' : 'in use'}`,
   );
   return `it has a disk that isn't empty, so it may be somebody's PC (${listed.join('; ')})`;
 }

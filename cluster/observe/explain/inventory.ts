@@ -1,4 +1,5 @@
 /** Runs probe.py on a machine. It uses ssh directly, because the answer is larger than a check's output may be. */
+import { lastLine } from '../../../base/words.ts';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -83,8 +84,6 @@ export function probeScript(request: Request): string {
 
 /** A login script may have printed something before the last line. */
 export const readInventory = (printed: string): Inventory => schema.parse(JSON.parse(lastLine(printed)));
-
-const lastLine = (text: string): string => text.trimEnd().split('\n').at(-1) ?? '';
 
 export async function takeInventory(
   target: SshTarget,

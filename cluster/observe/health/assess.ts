@@ -1,4 +1,5 @@
 /** From the readings to what page and terminal show. Pure. */
+import { count, listed } from '../../../base/words.ts';
 import { faultsOf } from './faults.ts';
 import { historyOf } from './history.ts';
 import { machineHealth } from './machines.ts';
@@ -9,7 +10,6 @@ import { ailingPods, podFindings } from './pods.ts';
 import { isCurrent } from './reading.ts';
 import { hasCurrentStatus, type Seen } from './seen.ts';
 import { warningsOf } from './warnings.ts';
-import { count, listed } from './words.ts';
 
 export function assess(seen: Seen): Health {
   const { name, network, api } = seen.plan;

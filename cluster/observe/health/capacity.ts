@@ -2,8 +2,8 @@
  * Whether the pods of a failed node would fit on the others, by their requests. Affinities and node selectors aren't
  * evaluated, and a tainted node takes no pods, whatever they tolerate.
  */
+import { plainText } from '../../../base/plain-line.ts';
 import { z } from 'zod';
-import { plainText } from './words.ts';
 
 const FACTORS: Record<string, number> = { n: 1e-9, u: 1e-6, m: 1e-3, '': 1 };
 for (const [index, letter] of [...'kMGTPE'].entries()) {

@@ -1,8 +1,9 @@
 /** Asks Ceph's monitors for disks, copies, and space. None of these commands needs a manager. */
+import { lastLine } from '../../../base/words.ts';
+import { plain, plainText } from '../../../base/plain-line.ts';
 import { z } from 'zod';
 import type { Machine } from '../../../runner/machine/machine.ts';
 import type { Disk } from './model.ts';
-import { lastLine, plainText } from './words.ts';
 
 export const CEPH_LIMIT_MS = 15_000;
 
@@ -59,7 +60,7 @@ export async function askCeph(machine: Machine, signal: AbortSignal): Promise<Ce
     CEPH_LIMIT_MS,
     signal,
   );
-  if (status !== 0) throw new Error(lastLine(output) || 'no response from the monitors');
+  if (status !== 0) throw new Error(plain(lastLine(output)) || 'no response from the monitors');
   const { tree, ...rest } = answer.parse(JSON.parse(output));
   const disks = tree
     .filter(({ type }) => type === 'osd')

@@ -1,4 +1,5 @@
 /** What makes a cluster unhealthy: a machine that doesn't respond, a test of `kfs-status` that fails, or data without a backup. */
+import { plain } from '../../../base/plain-line.ts';
 import { KfsError } from '../../../base/errors.ts';
 import { cureOfTest } from './cures.ts';
 import type { Finding, MachineHealth } from './model.ts';
@@ -6,7 +7,6 @@ import { PAGES } from './pages.ts';
 import { hasCurrentStatus, isUnplugged, type Seen } from './seen.ts';
 import { ITSELF, OF_CLUSTER } from './status.ts';
 import { unsavedFaults } from './unsaved.ts';
-import { plain } from './words.ts';
 
 /** A fault of the whole cluster is named once, for the first machine that reports it. */
 export function faultsOf(seen: Seen, machines: MachineHealth[]): Finding[] {

@@ -1,4 +1,5 @@
 /** Nodes and pods, as `kubectl get` would list them. */
+import { plain, plainText } from '../../../base/plain-line.ts';
 import { z } from 'zod';
 import type { Machine } from '../../../runner/machine/machine.ts';
 import type { StatePaths } from '../../../runner/state.ts';
@@ -6,7 +7,6 @@ import { getTable } from './api.ts';
 import { irreplaceableNodes } from './capacity.ts';
 import type { Pod } from './model.ts';
 import { problemOf } from './pods.ts';
-import { plain, plainText } from './words.ts';
 
 export const API_LIMIT_MS = 8000;
 

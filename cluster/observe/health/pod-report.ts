@@ -1,4 +1,5 @@
 /** One pod's events and last log lines, as `kubectl events` and `kubectl logs` would show them. */
+import { plain } from '../../../base/plain-line.ts';
 import { z } from 'zod';
 import type { Machine } from '../../../runner/machine/machine.ts';
 import type { StatePaths } from '../../../runner/state.ts';
@@ -6,7 +7,6 @@ import { getObject, getTable, getText } from './api.ts';
 import { rowsOf } from './kubernetes.ts';
 import type { PodName, PodReport } from './model.ts';
 import { podStatus } from './pods.ts';
-import { plain } from './words.ts';
 
 const LINES = 20;
 const MOST_BYTES = 64 * 1024;

@@ -1,8 +1,9 @@
 /** Pods that don't work, and why. */
+import { count } from '../../../base/words.ts';
+import { plain } from '../../../base/plain-line.ts';
 import { z } from 'zod';
 import type { Finding, MachineHealth, Pod } from './model.ts';
 import { PAGES } from './pages.ts';
-import { count, plain } from './words.ts';
 
 const MOST_NAMED = 5;
 /** A container that fails after a longer time, as in a shutdown, isn't in a crash loop. */

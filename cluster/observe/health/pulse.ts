@@ -1,7 +1,7 @@
 /** The cheap question that every machine gets every few seconds. It needs no `sudo`, so it leaves nothing in the log. */
+import { plain } from '../../../base/plain-line.ts';
 import type { Machine } from '../../../runner/machine/machine.ts';
 import type { MachineHealth } from './model.ts';
-import { plain } from './words.ts';
 
 const PAUSE_MS = 1000;
 

@@ -1,11 +1,11 @@
 /** Answers "can I lose a machine now?". What isn't known counts as missing. */
 
+import { count, listed } from '../../../base/words.ts';
 import { isClean } from './ceph.ts';
 import type { MachineHealth } from './model.ts';
 import { isCurrent } from './reading.ts';
 import { hasCurrentStatus, type Seen } from './seen.ts';
 import { OF_CLUSTER } from './status.ts';
-import { count, listed } from './words.ts';
 
 /** The control machines that have joined and respond, but couldn't take the virtual IP. */
 export const withoutKeepalived = (seen: Seen, all: MachineHealth[]): string[] =>

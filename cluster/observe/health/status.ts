@@ -1,7 +1,8 @@
 /** Runs the book's `kfs-status`, which alone decides whether a machine that answers is well. */
+import { lastLine } from '../../../base/words.ts';
+import { plain } from '../../../base/plain-line.ts';
 import type { Captured, Machine } from '../../../runner/machine/machine.ts';
 import type { StatusRow } from './model.ts';
-import { lastLine, plain } from './words.ts';
 
 /** `kfs-status` gives each test 20 seconds. While etcd or Ceph is down, several tests use them up. */
 const LIMIT_MS = 180_000;
@@ -44,5 +45,5 @@ export function parseStatus({ output, status, timedOut }: Captured): Status {
   const failure = (text: string) => [...rows, { name: ITSELF, ok: false, text }];
   if (timedOut) return failure(`no result within ${LIMIT_MS / 1000} seconds`);
   const isExplained = rows.length > 0 && (status === 0 || rows.some(({ ok }) => !ok));
-  return isExplained ? rows : failure(lastLine(output) || `no output, and the exit code is ${status}`);
+  return isExplained ? rows : failure(plain(lastLine(output)) || `no output, and the exit code is ${status}`);
 }

@@ -1,12 +1,12 @@
 /** Each part of the cluster in a few sentences. The first sentence is the one that matters most. */
 
+import { count, formatSize, listed, longAgo } from '../../../base/words.ts';
 import { STEPS } from '../../known-steps.ts';
 import { isClean } from './ceph.ts';
 import type { MachineHealth, Part } from './model.ts';
 import { isCurrent, type Reading } from './reading.ts';
 import { missingReserves } from './reserve.ts';
 import type { Seen } from './seen.ts';
-import { count, gibibytes, listed, longAgo } from './words.ts';
 import { newestSnapshot } from './workstation.ts';
 
 /** An answer about the whole cluster is renewed well within this time, unless something is wrong. */
@@ -98,7 +98,7 @@ export const ceph: Summarize = (seen, all) =>
       checks.length > 0 ? `${health}: ${checks.slice(0, 3).join('; ')}.` : `${health}.`,
       `${disks.length > 0 ? `${up} of ${count(disks.length, 'disk')} up` : 'No disk yet'}, ${quorum.length} of ${count(monitors.length, 'monitor')} in quorum.`,
       copies.length > 0 && `Pools keep ${kept}. ${whole} of ${count(total, 'placement group')} are clean.`,
-      space.total > 0 && `${gibibytes(space.used)} of ${gibibytes(space.total)} used.`,
+      space.total > 0 && `${formatSize(space.used)} of ${formatSize(space.total)} used.`,
       trash && `Trash: ${trash.text}.`,
       versions.length > 0 && `Version ${listed(versions)}.`,
     ]);

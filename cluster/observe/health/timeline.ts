@@ -1,7 +1,7 @@
 /** Compares each moment with the one before, and says what has happened. */
+import { count, listed } from '../../../base/words.ts';
 import type { Change, Health, MachineHealth, Pod } from './model.ts';
 import { POD_VERBS } from './pods.ts';
-import { count, listed } from './words.ts';
 
 const KEPT = 100;
 

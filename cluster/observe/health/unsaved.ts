@@ -1,11 +1,11 @@
 /** The reader's volumes, while the cluster takes no backups and the plan doesn't say `backup: none`. */
 
+import { count } from '../../../base/words.ts';
 import { STEPS } from '../../known-steps.ts';
 import type { Plan } from '../../plan/plan.ts';
 import type { Finding } from './model.ts';
 import { PAGES } from './pages.ts';
 import type { Seen } from './seen.ts';
-import { count } from './words.ts';
 import type { Workstation } from './workstation.ts';
 
 /** The namespaces of the book's examples and lessons. */

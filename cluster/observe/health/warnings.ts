@@ -1,11 +1,12 @@
 /** What the details show and no fault explains. A warning doesn't change the verdict. */
+import { count, listed } from '../../../base/words.ts';
+import { plain } from '../../../base/plain-line.ts';
 import { STEPS } from '../../known-steps.ts';
 import { cureOfTest, RENEW } from './cures.ts';
 import type { Finding, MachineHealth, Part } from './model.ts';
 import { PAGES } from './pages.ts';
 import { withoutKeepalived } from './reserve.ts';
 import type { Seen } from './seen.ts';
-import { count, listed, plain } from './words.ts';
 
 export function warningsOf(seen: Seen, machines: MachineHealth[], parts: Part[], faults: Finding[]) {
   const isMissing = machines.some(({ state }) => state === 'silent');

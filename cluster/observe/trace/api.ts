@@ -1,4 +1,5 @@
 /** One HTTP/2 connection to a machine's API server, as the reader. It carries all watches of a trace. */
+import { plain } from '../../../base/plain-line.ts';
 import { once } from 'node:events';
 import { type ClientHttp2Session, connect as connectHttp2, type IncomingHttpHeaders } from 'node:http2';
 import type { Duplex } from 'node:stream';
@@ -9,7 +10,6 @@ import { TextLines } from '../../../runner/machine/lines.ts';
 import type { Machine } from '../../../runner/machine/machine.ts';
 import type { StatePaths } from '../../../runner/state.ts';
 import { kubeconfigFile, readKubeconfig } from '../health/api.ts';
-import { plain } from '../health/words.ts';
 import { parseJson } from './parse-json.ts';
 
 const LIMIT_MS = 15_000;

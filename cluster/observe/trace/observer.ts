@@ -1,11 +1,12 @@
 /** Runs `observer.py` on a machine, over an ssh connection of its own, which ends when this process does. */
+import { lastLine } from '../../../base/words.ts';
+import { plain } from '../../../base/plain-line.ts';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import { channelArgv } from '../../../runner/machine/argv.ts';
 import type { Role } from '../../plan/plan.ts';
-import { lastLine } from '../health/words.ts';
 import { evidenceLine, type Line } from './evidence.ts';
 import { parseJson } from './parse-json.ts';
 
@@ -59,7 +60,7 @@ export class Observer {
     this.#ended = this.#child.then(({ stderr }) => {
       this.isAlive = false;
       if (!this.#isClosing)
-        heard({ source: 'blind', machine, text: lastLine(stderr) || 'the connection ended' });
+        heard({ source: 'blind', machine, text: plain(lastLine(stderr)) || 'the connection ended' });
       for (const done of this.#waiting.splice(0)) done();
     });
     const program = readFileSync(join(import.meta.dirname, 'observer.py'), 'utf8');

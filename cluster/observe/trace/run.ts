@@ -1,4 +1,6 @@
 /** One trace of the reader's cluster: prepares, applies, collects the evidence, and cleans up. */
+import { lastLine } from '../../../base/words.ts';
+import { plain } from '../../../base/plain-line.ts';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -9,7 +11,6 @@ import type { StatePaths } from '../../../runner/state.ts';
 import { nthAddress } from '../../plan/addresses.ts';
 import { ofLab, type Plan, type PlannedMachine, subjectsOf } from '../../plan/plan.ts';
 import { kubeconfigFile } from '../health/api.ts';
-import { lastLine } from '../health/words.ts';
 import { Api, apiFailure } from './api.ts';
 import type { Evidence, Line } from './evidence.ts';
 import { Facts } from './facts.ts';
@@ -187,7 +188,7 @@ export class TraceRun {
     // It isn't killed: the script would leave its child and its forwarded port behind. In a deleted namespace, it can create nothing.
     const kubectl = execa(kubectlFile(paths), argv, { input: manifestOf(plan.domain), reject: false });
     const { failed, stdout, stderr } = await orAbort(kubectl, signal);
-    if (failed) throw apiFailure(`kubectl apply failed: ${lastLine(stderr)}`);
+    if (failed) throw apiFailure(`kubectl apply failed: ${plain(lastLine(stderr))}`);
     this.#heard({ source: 'kubectl', text: stdout });
   }
 

@@ -1,4 +1,5 @@
 /** The book's `kubectl` script, which reaches the API through ssh from any network. */
+import { lastLine } from '../../../base/words.ts';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -19,7 +20,7 @@ export function bookKubectl(paths: StatePaths): Kubectl {
     const { failed, stdout, stderr } = await execa(script, words, { input, reject: false });
     if (!failed) return stdout;
     const [verb] = words.filter(word => !word.startsWith('-'));
-    throw new KfsError('step-failed', `kubectl ${verb} failed: ${stderr.trim().split('\n').at(-1)}`, {
+    throw new KfsError('step-failed', `kubectl ${verb} failed: ${lastLine(stderr)}`, {
       next: 'see whether the API is up (kfs health), and run the same command again',
     });
   };

@@ -1,4 +1,5 @@
 /** Runs the programs for backups that the book's steps have installed on the workstation. */
+import { lastLine } from '../../../base/words.ts';
 import { addAbortListener } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -98,7 +99,7 @@ export class BackupPrograms {
   /** What a command prints. That may be secret, so no error contains it. */
   async read(command: Command): Promise<string> {
     const ended = await this.#start(command, {});
-    const why = String(ended.stderr).trim().split('\n').at(-1);
+    const why = lastLine(String(ended.stderr));
     const next = 'see the state of the backups: kfs health';
     this.#assertSuccess(ended, new KfsError('step-failed', `can't read the backup: ${why}`, { next }));
     return String(ended.stdout);

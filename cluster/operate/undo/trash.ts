@@ -1,4 +1,5 @@
 /** The trash and the copies of etcd, through the scripts of the page "A trash for volumes". */
+import { lastLine } from '../../../base/words.ts';
 import { execa } from 'execa';
 import { z } from 'zod';
 import { KfsError } from '../../../base/errors.ts';
@@ -103,7 +104,7 @@ export async function findTrash(
       if (!failed) return stdout;
       throw new KfsError(
         'step-failed',
-        `${words[0]} failed on ${name}: ${stderr.trim().split('\n').at(-1)}`,
+        `${words[0]} failed on ${name}: ${lastLine(stderr)}`,
         {
           next: 'see whether the cluster is healthy (kfs health), and run the same command again',
         },

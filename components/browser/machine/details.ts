@@ -1,13 +1,6 @@
 /** The panel beside the tree: everything about one item, or an overview of a directory or a group. */
-import {
-  commandsFor,
-  counted,
-  type Fact,
-  factsOf,
-  linesOf,
-  printable,
-  type Value,
-} from '../../../cluster/observe/explain/model/details.ts';
+import { count } from '../../../base/words.ts';
+import { commandsFor, type Fact, factsOf, linesOf, printable, type Value } from '../../../cluster/observe/explain/model/details.ts';
 import {
   type ExplainedMachine,
   type FileItem,
@@ -44,7 +37,7 @@ export function detailsOf(node: TreeNode, machine: ExplainedMachine, base: strin
   const { item, id } = node;
   const purpose = item ? item.purpose : (GROUPS[id] ?? machine.directories[id]);
   const kind =
-    item?.kind ?? counted(node.count, id.startsWith('/') ? 'file' : (node.children[0]?.item?.kind ?? 'item'));
+    item?.kind ?? count(node.count, id.startsWith('/') ? 'file' : (node.children[0]?.item?.kind ?? 'item'));
   const head = [
     h('p', { class: 'machine-kind' }, kind),
     h(

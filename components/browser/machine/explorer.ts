@@ -1,5 +1,6 @@
 /** The verdict, the search, the tree, and the details. The address names the selection, so it can be shared. */
-import { counted, printable, summaryOf } from '../../../cluster/observe/explain/model/details.ts';
+import { count } from '../../../base/words.ts';
+import { printable, summaryOf } from '../../../cluster/observe/explain/model/details.ts';
 import { itemsNamed, search } from '../../../cluster/observe/explain/model/find.ts';
 import {
   type ExplainedMachine,
@@ -131,7 +132,7 @@ export class Explorer {
         h(
           'p',
           { class: 'machine-purpose' },
-          `Nothing among ${counted(machine.items.length, 'item')} matches.`,
+          `Nothing among ${count(machine.items.length, 'item')} matches.`,
         ),
       );
   }

@@ -1,4 +1,5 @@
 /** What the terminal and the page say about a machine and its items. Every text from here is safe to print. */
+import { count, formatSize } from '../../../../base/words.ts';
 import {
   type ExplainedMachine,
   type FileItem,
@@ -51,7 +52,7 @@ export function factsOf(item: Item, machine: ExplainedMachine): Fact[] {
       'Running as': namesOf(users.filter(({ kind }) => kind === 'process')),
       'Link to': isKnown ? named([item.target]) : item.target,
       Mode: item.expectedRights ? `${item.rights}, but the step set ${item.expectedRights}` : item.rights,
-      Size: item.size === undefined ? undefined : sizeOf(item.size),
+      Size: item.size === undefined ? undefined : formatSize(item.size),
       Modified: item.modified?.replace(/T(\d\d:\d\d).*/, ' $1 UTC'),
       'SHA-256': item.sha256,
     });
@@ -99,14 +100,6 @@ function originValue({ by, name, about, href }: Origin): Value {
   return { text: about ? `${who} (${about})` : who, ...(href && { href }) };
 }
 
-function sizeOf(bytes: number): string {
-  if (bytes < 10_000) return counted(bytes, 'byte');
-  return bytes < 2 ** 20 ? `${Math.round(bytes / 1024)} KiB` : `${(bytes / 2 ** 20).toFixed(1)} MiB`;
-}
-
-export const counted = (count: number, noun: string): string =>
-  `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : noun.endsWith('s') ? 'es' : 's'}`;
-
 export interface Line {
   text: string;
   change?: 'removed' | 'added';
@@ -118,7 +111,7 @@ export function linesOf({ text = '', edits = [] }: FileItem): Line[] {
   for (const { line, removed, added } of edits.toReversed()) {
     for (const gone of lines.slice(line, line + removed)) gone.change = 'removed';
     if (added > 0)
-      lines.splice(line + removed, 0, { text: `${counted(added, 'line')}, not shown`, change: 'added' });
+      lines.splice(line + removed, 0, { text: `${count(added, 'line')}, not shown`, change: 'added' });
   }
   return lines.at(-1)?.text === '' ? lines.slice(0, -1) : lines;
 }
@@ -140,7 +133,7 @@ export function commandsFor(item: Item, { machine, origins }: ExplainedMachine):
 
 export function summaryOf(machine: ExplainedMachine): { headline: string; counts: string } {
   const count = (kind: Item['kind']) =>
-    counted(machine.items.filter(item => item.kind === kind).length, kind);
+    count(machine.items.filter(item => item.kind === kind).length, kind);
   const findings = findingsOf(machine).length;
   const uncompared = machine.items.filter(
     item => item.kind === 'file' && standingOf(item) === 'not compared',
@@ -149,9 +142,9 @@ export function summaryOf(machine: ExplainedMachine): { headline: string; counts
     headline:
       findings === 0
         ? `The book accounts for every file, port, and unit of ${machine.machine}.`
-        : `The book can’t account for ${counted(findings, 'thing')} on ${machine.machine}.`,
+        : `The book can’t account for ${count(findings, 'thing')} on ${machine.machine}.`,
     counts:
       `${count('port')}, ${count('unit')}, ${count('process')}, and ${count('file')}, mostly in /etc, /usr/local, and /opt. ` +
-      `Not compared: ${counted(uncompared.length, 'file')}.`,
+      `Not compared: ${count(uncompared.length, 'file')}.`,
   };
 }

@@ -1,7 +1,8 @@
 /** `kfs backup`: lists, starts, and checks the cluster's backups. */
-import { formatSize } from '../../base/words.ts';
+
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
+import { formatSize } from '../../base/words.ts';
 import {
   chooseBackup,
   contentsOf,

@@ -1,10 +1,10 @@
 /** `kfs image …`: the machines' operating system, their configs, and the stick. */
 
-import { formatSize } from '../../base/words.ts';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
+import { formatSize } from '../../base/words.ts';
 import { jobOf } from '../../cluster/install/machines.ts';
 import { stickTarget } from '../../cluster/install/stick-target.ts';
 import { planOnDisk } from '../../cluster/operate/open.ts';

@@ -4,9 +4,9 @@ import { type Command, Option } from 'commander';
 import { KfsError } from '../../base/errors.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { openApi } from '../../cluster/in-lab/applications.ts';
+import { bookKubectl } from '../../cluster/kubernetes/kubectl.ts';
 import { outdatedHosts } from '../../cluster/operate/access/confine.ts';
 import { type Cluster, grant, listGrants, revoke } from '../../cluster/operate/access/grants.ts';
-import { bookKubectl } from '../../cluster/operate/access/kubectl.ts';
 import { nowUnsafe } from '../../cluster/operate/access/obstacles.ts';
 import {
   DEFAULTS,

@@ -1,8 +1,8 @@
 /** `kfs lint`: what is wrong with the book, each with its line and how to fix it. */
 
-import { count } from '../../base/words.ts';
 import { join, relative, resolve } from 'node:path';
 import type { Command } from 'commander';
+import { count } from '../../base/words.ts';
 import { KNOWN_STEPS } from '../../cluster/known-steps.ts';
 import { VARIABLES } from '../../cluster/plan/variables.ts';
 import { type Finding, formatFinding } from '../../runner/book/finding.ts';

@@ -1,8 +1,9 @@
 /** `kfs mirror serve|verify|index|list`. */
-import { formatSize } from '../../base/words.ts';
+
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
 import { onInterrupt } from '../../base/interrupt.ts';
+import { formatSize } from '../../base/words.ts';
 import { planOrNull } from '../../cluster/operate/open.ts';
 import { servedFrom } from '../../cluster/plan/served.ts';
 import { loadComponents } from '../../software/component.ts';

@@ -1,6 +1,8 @@
 /** `kfs restore`: brings back a file, a claim, a database, a namespace, etcd, or everything. */
+
 import { type Command, InvalidArgumentError } from 'commander';
 import { KfsError } from '../../base/errors.ts';
+import { typedMebibytes } from '../../cluster/kubernetes/quantity.ts';
 import { choiceBetween, chooseBackup, findClaim } from '../../cluster/operate/backup/catalog.ts';
 import type { Command as Program } from '../../cluster/operate/backup/programs.ts';
 import { planFileRestore, restoreFile } from '../../cluster/operate/backup/restore-file.ts';
@@ -62,8 +64,9 @@ export function register(cli: Command): void {
 }
 
 function quantity(text: string): string {
-  if (/^[1-9]\d*(\.\d+)?[MGT]i?$/.test(text)) return text;
-  throw new InvalidArgumentError('Write a size as Kubernetes does, such as 500Mi or 2Gi.');
+  const mebibytes = typedMebibytes(text);
+  if (mebibytes > 0) return `${mebibytes}Mi`;
+  throw new InvalidArgumentError('Write a size with a unit, such as 500Mi or 2Gi.');
 }
 
 async function file(name: string, path: string, flags: Flags & { to: string }, command: Command) {

@@ -1,7 +1,8 @@
 /** `kfs trash`: lists and erases deleted volumes and namespaces. */
-import { formatSize } from '../../base/words.ts';
+
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
+import { formatSize } from '../../base/words.ts';
 import { claimOf, requireTrash, type TrashContents } from '../../cluster/operate/undo/trash.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { printResult } from '../terminal/result.ts';

@@ -17,6 +17,7 @@ export function dueInWords(pkiDir: string, now = new Date()): string | undefined
     due.length === 1 ? ['1 certificate is', 'it'] : [`${due.length} certificates are`, 'the first'];
   if (due.some(({ notBefore }) => new Date(notBefore) > now))
     return `${howMany} due for renewal, or this computer's clock is behind: ${first} isn't valid yet`;
-  const when = left < 0 ? `${first} expired ${count(-left, 'day')} ago` : `${first} expires in ${count(left, 'day')}`;
+  const when =
+    left < 0 ? `${first} expired ${count(-left, 'day')} ago` : `${first} expires in ${count(left, 'day')}`;
   return `${howMany} due for renewal: ${when}`;
 }

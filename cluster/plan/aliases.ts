@@ -1,6 +1,7 @@
 /** Anchors (`&worker`) and aliases (`*worker`) in a YAML document. */
-import { aliasTargets } from '../../base/yaml-source.ts';
+
 import { type Document, isMap, isPair, isScalar, isSeq, type Node, visit } from 'yaml';
+import { aliasTargets } from '../../base/yaml-source.ts';
 import { nodeOf } from './yaml-text.ts';
 
 /** Writes out the values that the rest of the document takes from anchors in `leaving`, so that it can be removed. */

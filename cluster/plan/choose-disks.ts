@@ -97,7 +97,9 @@ export function chooseDisks(disks: FoundDisk[], data?: string[]): (Chosen & { no
   const chosen = dataDisks(system, others);
   for (const disk of others.filter(({ path }) => !chosen.includes(path))) {
     const reason =
-      unsound(disk) ?? unfit(disk, 'data') ?? `has only ${formatSize(disk.size)}, so a part of the system disk is better`;
+      unsound(disk) ??
+      unfit(disk, 'data') ??
+      `has only ${formatSize(disk.size)}, so a part of the system disk is better`;
     notes.push(`${disk.path} stays unused, because it ${reason}`);
   }
   if (chosen.length === 0) notes.push(`there is no room for Ceph: ${system.path} ${unfit(system, 'shared')}`);

@@ -56,7 +56,10 @@ test('a plan that is written as JSON can be changed', () => {
   for (const indent of [0, 2]) {
     const text = JSON.stringify({ format: 2, ...parsePlan(ONE, 'c').plan }, null, indent);
     const added = editMachines(text, [{ addMachine: NEW }], 'c');
-    assert.deepEqual(JSON.parse(editMachines(added.text, [{ removeMachine: 'n9' }], 'c').text), JSON.parse(text));
+    assert.deepEqual(
+      JSON.parse(editMachines(added.text, [{ removeMachine: 'n9' }], 'c').text),
+      JSON.parse(text),
+    );
   }
 });
 

@@ -1,5 +1,3 @@
-import { plainData } from './yaml-text.ts';
-import { valueAt } from './shape.ts';
 import assert from 'node:assert/strict';
 import {
   chmodSync,
@@ -15,11 +13,13 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import type { PlanPath } from './issue.ts';
-import type { WrittenPlan } from './schema.ts';
 import { composePlan } from './compose.ts';
 import { createPlan, editPlan, type PlanEdit, planDigest, savePlan } from './edit.ts';
+import type { PlanPath } from './issue.ts';
+import type { WrittenPlan } from './schema.ts';
+import { valueAt } from './shape.ts';
 import { ONE, replaced, THREE } from './testing/plans.ts';
+import { plainData } from './yaml-text.ts';
 
 const HAND = `# my cluster
 name: home # the name
@@ -52,7 +52,13 @@ machines:
 # the end
 `;
 
-const NEW = { name: 'n3', mac: '52:54:00:00:00:03', address: '192.0.2.23', roles: ['node'], disk: '/dev/sda' };
+const NEW = {
+  name: 'n3',
+  mac: '52:54:00:00:00:03',
+  address: '192.0.2.23',
+  roles: ['node'],
+  disk: '/dev/sda',
+};
 const set = (path: PlanPath, value: unknown): PlanEdit => ({ path, value });
 const edited = (text: string, ...edits: PlanEdit[]) => editPlan(text, edits, 'cluster.yaml');
 
@@ -80,7 +86,8 @@ test('an edit changes only its own place, and keeps the style of lists and quote
 });
 
 test('a removed machine takes the comment above it only if that is about no other', () => {
-  const without = (comment: string) => edited(HAND.replace('the second', comment), { removeMachine: 'n2' }).text;
+  const without = (comment: string) =>
+    edited(HAND.replace('the second', comment), { removeMachine: 'n2' }).text;
   assert.equal(without('n2 is borrowed'), HAND.replace(/ {2}# the second[\s\S]*vda\n\n/, '\n'));
   for (const comment of ['rack 2', 'n2 and n1 share a fuse', '- name: attic', 'a sentence about\n  # n2'])
     assert.ok(without(comment).endsWith(`  # ${comment}\n\n# the end\n`), comment);
@@ -128,7 +135,12 @@ test('the plan that init writes keeps every comment, and all but the spaces befo
   const edits = [set(['ssh', 'key'], '~/.ssh/id'), set(['versions', 'etcd'], '3.6.9')];
   const after = edited(text, { addMachine: NEW }, ...edits);
   assert.deepEqual(after.issues, []);
-  const undone = edited(after.text, { removeMachine: 'n3' }, set(['ssh', 'key'], null), set(['versions', 'etcd'], null));
+  const undone = edited(
+    after.text,
+    { removeMachine: 'n3' },
+    set(['ssh', 'key'], null),
+    set(['versions', 'etcd'], null),
+  );
   assert.equal(undone.text, text.replace(/(\S) +#/g, '$1 #'));
 });
 

@@ -1,9 +1,10 @@
 /** From the report in which a machine describes itself (`kfs-report.jq`) to its fields in the plan. */
-import { formatSize } from '../../base/words.ts';
+
 import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { z } from 'zod';
 import { KfsError } from '../../base/errors.ts';
+import { formatSize } from '../../base/words.ts';
 import { type Chosen, chooseDisks, diskWarnings, unfit } from './choose-disks.ts';
 import { disk, mac } from './fields.ts';
 import { type PlannedMachine, SYSTEM_DISK } from './plan.ts';
@@ -149,8 +150,7 @@ const unconfirmed = (disks: Disk[]): KfsError =>
 const listed = (disks: Disk[]): string =>
   disks
     .map(
-      one =>
-        `${serialOf(one) ?? one.path} (${[formatSize(one.size), ...(one.contents ?? [])].join(', ')})`,
+      one => `${serialOf(one) ?? one.path} (${[formatSize(one.size), ...(one.contents ?? [])].join(', ')})`,
     )
     .join('; ')
     .replace(/\p{Cc}/gu, '?');

@@ -30,7 +30,8 @@ list.2.name|    name: n3`
   .split('\n')
   .map(line => line.split('|') as [string, string]);
 
-const pathOf = (text: string): PlanPath => text.split('.').map(step => (/\d/.test(step) ? Number(step) : step));
+const pathOf = (text: string): PlanPath =>
+  text.split('.').map(step => (/\d/.test(step) ? Number(step) : step));
 const isWithin = (path: string, other: string) => `${path}.`.startsWith(`${other}.`);
 
 /** For each line: the indentation of a comment above it, and whether it ends in one. */
@@ -43,7 +44,9 @@ const places = fc.constantFrom(
   ...LINES.map(([path]) => path).filter(path => !/^list\.0\.|<</.test(path)),
   ...['new', 'new.deep.0', 'net.dns.2', 'net.empty.new', 'api.new', 'api.ports.2', 'none.0', 'list.3'],
 );
-const values = fc.constantFrom<unknown>(undefined, 7, '7', 'a: #b', 'two\nlines', [], ['x'], [{ a: ['b'] }], { a: 1 });
+const values = fc.constantFrom<unknown>(undefined, 7, '7', 'a: #b', 'two\nlines', [], ['x'], [{ a: ['b'] }], {
+  a: 1,
+});
 
 test('an edit changes only its own value, and keeps every comment outside the lines that it removes', async () => {
   const edit = fc.property(styles, places, values, (style, place, value) => {
@@ -51,9 +54,13 @@ test('an edit changes only its own value, and keeps every comment outside the li
     const kept: string[] = [];
     const lines = LINES.map(([at, line], index) => {
       const [indent, endsInOne] = style[index]!;
-      const [above, behind] = [indent === null ? '' : `# above ${index}.`, endsInOne ? `# behind ${index}.` : ''];
+      const [above, behind] = [
+        indent === null ? '' : `# above ${index}.`,
+        endsInOne ? `# behind ${index}.` : '',
+      ];
       const isFirst = !isWithin(LINES[index - 1]?.[0] ?? '', place);
-      const staysInLine = value !== undefined && LINES.filter(([other]) => isWithin(other, place)).length === 1;
+      const staysInLine =
+        value !== undefined && LINES.filter(([other]) => isWithin(other, place)).length === 1;
       if (!isWithin(at, place) || isFirst) kept.push(above);
       if (!isWithin(at, place) || staysInLine) kept.push(behind);
       return `${above && `${' '.repeat(/^\w/.test(line) ? indent! - 1 : indent!)}${above}\n`}${line}   ${behind}\n`;

@@ -15,9 +15,9 @@ import {
   YAMLSeq,
 } from 'yaml';
 import { KfsError } from '../../base/errors.ts';
+import { MAX_ALIASES } from '../../base/yaml-source.ts';
 import { expandAliasesOf } from './aliases.ts';
 import type { PlanPath } from './issue.ts';
-import { MAX_ALIASES } from '../../base/yaml-source.ts';
 import { nodeOf, STYLE } from './yaml-text.ts';
 
 type Collection = YAMLMap | YAMLSeq;
@@ -30,7 +30,9 @@ const headOf = (item: unknown) => (isPair(item) ? item.key : item) as Node | und
 /** The library indents all comments that follow an indented one, also those that introduce the next top-level field. */
 const withHeadings = (text: string, unindented: Set<string>): string =>
   text.replace(/(?:^ *(?:#.*)?\n)+(?=(.?))/gm, (lines, next) =>
-    /\W/.test(next) ? lines : lines.replace(/^ +(#.*)/gm, (line, bare) => (unindented.has(bare) ? bare : line)),
+    /\W/.test(next)
+      ? lines
+      : lines.replace(/^ +(#.*)/gm, (line, bare) => (unindented.has(bare) ? bare : line)),
   );
 
 export class YamlEditor {

@@ -3,7 +3,7 @@
 import { describe } from '../../runner/server/refused.ts';
 import type { StatePaths } from '../../runner/state.ts';
 import { merge } from '../observe/trace/merge.ts';
-import { hasKubectl, TraceRun, USUAL_TIMEOUT_MS } from '../observe/trace/run.ts';
+import { canTrace, TraceRun, USUAL_TIMEOUT_MS } from '../observe/trace/run.ts';
 import type { ClusterRunner } from '../plan/for-runner.ts';
 import type { LiveTrace } from './messages.ts';
 
@@ -19,7 +19,7 @@ export class TraceService {
   }
 
   answer(action: 'look' | 'start' | 'stop'): LiveTrace {
-    const hasCluster = Boolean(this.#runner.plan()) && hasKubectl(this.#paths);
+    const hasCluster = Boolean(this.#runner.plan()) && canTrace(this.#paths);
     if (action === 'start' && hasCluster && !this.#running) this.#start();
     if (action === 'stop') this.#latest?.stop.abort();
     const { run, failure } = this.#latest ?? {};

@@ -1,5 +1,4 @@
 /** What ssh says when it fails, as errors that name the next action. */
-import { lastLine } from '../../base/words.ts';
 import { KfsError } from '../../base/errors.ts';
 import type { SshTarget } from './machine.ts';
 
@@ -56,3 +55,5 @@ export const unreachable = (name: string, why: string, command?: string): KfsErr
       ? `Check that ${name} is switched on and connected to the network. Then try to log in yourself: ${command}`
       : undefined,
   });
+
+const lastLine = (text: string): string => text.trim().split('\n').at(-1)?.trim() ?? '';

@@ -2,7 +2,7 @@
  * The user's cache folder, and the one way in which something gets into it: made beside its final name, under
  * a lock, and renamed when it is whole. What has its final name was complete when it got it.
  */
-import { formatSize } from '../../base/words.ts';
+
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, open, readFile, rename, rm, statfs } from 'node:fs/promises';
@@ -10,6 +10,7 @@ import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execaSync } from 'execa';
 import { KfsError } from '../../base/errors.ts';
+import { formatSize } from '../../base/words.ts';
 
 export { cacheFolder } from '../../base/cache-folder.ts';
 

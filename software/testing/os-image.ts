@@ -14,7 +14,7 @@ const FILES = [
   'boot.json',
 ];
 
-/** As it was made before images had a list of their digests. */
+/** Without the list of their digests. */
 export function testImage(folder: string, text: string): string {
   mkdirSync(folder, { recursive: true });
   for (const file of FILES) writeFileSync(join(folder, file), `${file} of ${text}\n`);

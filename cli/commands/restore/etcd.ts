@@ -2,7 +2,7 @@
 
 import type { Command } from 'commander';
 import { STEPS } from '../../../cluster/known-steps.ts';
-import { bookKubectl } from '../../../cluster/operate/access/kubectl.ts';
+import { bookKubectl } from '../../../cluster/kubernetes/kubectl.ts';
 import { chooseBackup } from '../../../cluster/operate/backup/catalog.ts';
 import { clearEndedAccess } from '../../../cluster/operate/restore/access.ts';
 import { unreachedWorkers } from '../../../cluster/operate/restore/etcd.ts';

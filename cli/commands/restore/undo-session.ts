@@ -1,6 +1,6 @@
 /** What the commands share that bring back one application's data. */
 import { type Command, InvalidArgumentError } from 'commander';
-import { bookKubectl } from '../../../cluster/operate/access/kubectl.ts';
+import { bookKubectl } from '../../../cluster/kubernetes/kubectl.ts';
 import { BackupPrograms } from '../../../cluster/operate/backup/programs.ts';
 import { suspendFluxFor } from '../../../cluster/operate/undo/flux.ts';
 import { NamespaceApi } from '../../../cluster/operate/undo/namespace-api.ts';

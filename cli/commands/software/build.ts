@@ -1,10 +1,10 @@
 /** `kfs software build`, `verify`, `pin`, and `status`. */
 
-import { formatSize } from '../../../base/words.ts';
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Command } from 'commander';
+import { formatSize } from '../../../base/words.ts';
 import { parsePlan, readPlanText } from '../../../cluster/plan/load.ts';
 import { type Built, buildAll } from '../../../software/build-all.ts';
 import { type Builder, ensureBuilder } from '../../../software/builder/builder.ts';

@@ -1,10 +1,11 @@
 /** Runs probe.py on a machine. It uses ssh directly, because the answer is larger than a check's output may be. */
-import { lastLine } from '../../../base/words.ts';
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { z } from 'zod';
 import { KfsError } from '../../../base/errors.ts';
+import { lastLine } from '../../../base/words.ts';
 import { commandArgv } from '../../../runner/machine/argv.ts';
 import { explainSsh } from '../../../runner/machine/failure.ts';
 import type { SshTarget } from '../../../runner/machine/machine.ts';

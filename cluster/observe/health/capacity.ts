@@ -2,23 +2,10 @@
  * Whether the pods of a failed node would fit on the others, by their requests. Affinities and node selectors aren't
  * evaluated, and a tainted node takes no pods, whatever they tolerate.
  */
-import { plainText } from '../../../base/plain-line.ts';
+
 import { z } from 'zod';
-
-const FACTORS: Record<string, number> = { n: 1e-9, u: 1e-6, m: 1e-3, '': 1 };
-for (const [index, letter] of [...'kMGTPE'].entries()) {
-  FACTORS[letter] = 1000 ** (index + 1);
-  FACTORS[`${letter.toUpperCase()}i`] = 1024 ** (index + 1);
-}
-
-/** In thousandths, so that sums of processor shares stay exact. */
-export const quantity = z
-  .string()
-  .transform(text => {
-    const [, number, unit = ''] = /^([\d.]+(?:[eE][+-]?\d+)?)([a-zA-Z]*)$/.exec(text) ?? [];
-    return Math.round(Number(number) * (FACTORS[unit] ?? Number.NaN) * 1000);
-  })
-  .pipe(z.number());
+import { plainText } from '../../../base/plain-line.ts';
+import { quantity } from '../../kubernetes/quantity.ts';
 
 /** By resource, such as `cpu`, `memory`, and `pods`. */
 const amounts = z.record(z.string(), quantity);

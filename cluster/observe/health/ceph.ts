@@ -1,7 +1,8 @@
 /** Asks Ceph's monitors for disks, copies, and space. None of these commands needs a manager. */
-import { lastLine } from '../../../base/words.ts';
-import { plain, plainText } from '../../../base/plain-line.ts';
+
 import { z } from 'zod';
+import { plain, plainText } from '../../../base/plain-line.ts';
+import { lastLine } from '../../../base/words.ts';
 import type { Machine } from '../../../runner/machine/machine.ts';
 import type { Disk } from './model.ts';
 

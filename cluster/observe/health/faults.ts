@@ -1,6 +1,7 @@
 /** What makes a cluster unhealthy: a machine that doesn't respond, a test of `kfs-status` that fails, or data without a backup. */
-import { plain } from '../../../base/plain-line.ts';
+
 import { KfsError } from '../../../base/errors.ts';
+import { plain } from '../../../base/plain-line.ts';
 import { cureOfTest } from './cures.ts';
 import type { Finding, MachineHealth } from './model.ts';
 import { PAGES } from './pages.ts';

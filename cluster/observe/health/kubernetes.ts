@@ -1,9 +1,10 @@
 /** Nodes and pods, as `kubectl get` would list them. */
-import { plain, plainText } from '../../../base/plain-line.ts';
+
 import { z } from 'zod';
+import { plain, plainText } from '../../../base/plain-line.ts';
 import type { Machine } from '../../../runner/machine/machine.ts';
 import type { StatePaths } from '../../../runner/state.ts';
-import { getTable } from './api.ts';
+import { getTable } from '../../kubernetes/api.ts';
 import { irreplaceableNodes } from './capacity.ts';
 import type { Pod } from './model.ts';
 import { problemOf } from './pods.ts';

@@ -1,9 +1,10 @@
 /** One pod's events and last log lines, as `kubectl events` and `kubectl logs` would show them. */
-import { plain } from '../../../base/plain-line.ts';
+
 import { z } from 'zod';
+import { plain } from '../../../base/plain-line.ts';
 import type { Machine } from '../../../runner/machine/machine.ts';
 import type { StatePaths } from '../../../runner/state.ts';
-import { getObject, getTable, getText } from './api.ts';
+import { getObject, getTable, getText } from '../../kubernetes/api.ts';
 import { rowsOf } from './kubernetes.ts';
 import type { PodName, PodReport } from './model.ts';
 import { podStatus } from './pods.ts';

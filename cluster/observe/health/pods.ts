@@ -1,7 +1,8 @@
 /** Pods that don't work, and why. */
-import { count } from '../../../base/words.ts';
-import { plain } from '../../../base/plain-line.ts';
+
 import { z } from 'zod';
+import { plain } from '../../../base/plain-line.ts';
+import { count } from '../../../base/words.ts';
 import type { Finding, MachineHealth, Pod } from './model.ts';
 import { PAGES } from './pages.ts';
 

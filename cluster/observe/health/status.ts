@@ -1,6 +1,7 @@
 /** Runs the book's `kfs-status`, which alone decides whether a machine that answers is well. */
-import { lastLine } from '../../../base/words.ts';
+
 import { plain } from '../../../base/plain-line.ts';
+import { lastLine } from '../../../base/words.ts';
 import type { Captured, Machine } from '../../../runner/machine/machine.ts';
 import type { StatusRow } from './model.ts';
 

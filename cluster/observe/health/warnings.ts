@@ -1,6 +1,7 @@
 /** What the details show and no fault explains. A warning doesn't change the verdict. */
-import { count, listed } from '../../../base/words.ts';
+
 import { plain } from '../../../base/plain-line.ts';
+import { count, listed } from '../../../base/words.ts';
 import { STEPS } from '../../known-steps.ts';
 import { cureOfTest, RENEW } from './cures.ts';
 import type { Finding, MachineHealth, Part } from './model.ts';

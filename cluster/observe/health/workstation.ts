@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import type { Cell } from '../../../runner/events.ts';
 import type { StatePaths } from '../../../runner/state.ts';
 import { STEPS } from '../../known-steps.ts';
+import { kubeconfigFile } from '../../kubernetes/identity.ts';
 import type { Setback } from '../../operate/join/setbacks.ts';
 import { stuckMachines, waitingMachines } from '../../operate/join/waiting.ts';
 import { inventory } from '../../pki/inventory.ts';
 import { adviceOnBackup } from '../../pki/unsaved.ts';
 import type { Plan } from '../../plan/plan.ts';
-import { kubeconfigFile } from './api.ts';
 
 export interface Workstation {
   /** Steps that were proven once, on any machine. A newer edition makes them stale, but what they built is still there. */

@@ -1,7 +1,7 @@
 /** Answers questions about the evidence. A line that is malformed, or isn't about the trace's objects, answers none. */
 import { z } from 'zod';
+import { parseJson } from '../../../base/parse-json.ts';
 import type { Evidence, Line } from './evidence.ts';
-import { parseJson } from './parse-json.ts';
 import { NAME } from './workload.ts';
 
 /** Only these are kept from the audit log, so no line about a Secret or a token is. */

@@ -1,7 +1,8 @@
 /** Makes one timeline of the evidence. It invents no time, and ends at the first component that didn't act. */
-import { count, listed } from '../../../base/words.ts';
-import { plain } from '../../../base/plain-line.ts';
+
 import { duration } from '../../../base/duration.ts';
+import { plain } from '../../../base/plain-line.ts';
+import { count, listed } from '../../../base/words.ts';
 import type { Evidence, Line } from './evidence.ts';
 import { Facts, type Version, valueAt } from './facts.ts';
 import type { Lane, Trace, TraceEvent } from './model.ts';

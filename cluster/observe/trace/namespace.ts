@@ -1,7 +1,7 @@
 /** The namespace of a trace. Each trace has its own, and removes those that killed traces have left. */
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
-import type { Api } from './api.ts';
+import type { Api } from '../../kubernetes/api.ts';
 
 const NAMESPACES = '/api/v1/namespaces';
 const [LABEL, OWNER] = ['app.kubernetes.io/managed-by', 'kfs-trace'];

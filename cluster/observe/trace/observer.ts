@@ -1,14 +1,15 @@
 /** Runs `observer.py` on a machine, over an ssh connection of its own, which ends when this process does. */
-import { lastLine } from '../../../base/words.ts';
-import { plain } from '../../../base/plain-line.ts';
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
+import { parseJson } from '../../../base/parse-json.ts';
+import { plain } from '../../../base/plain-line.ts';
+import { lastLine } from '../../../base/words.ts';
 import { channelArgv } from '../../../runner/machine/argv.ts';
 import type { Role } from '../../plan/plan.ts';
 import { evidenceLine, type Line } from './evidence.ts';
-import { parseJson } from './parse-json.ts';
 
 export interface ObserverSettings {
   namespace: string;

@@ -1,17 +1,16 @@
 /** One trace of the reader's cluster: prepares, applies, collects the evidence, and cleans up. */
-import { lastLine } from '../../../base/words.ts';
-import { plain } from '../../../base/plain-line.ts';
+
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { execa } from 'execa';
 import { KfsError } from '../../../base/errors.ts';
+import { until } from '../../../base/until.ts';
 import type { Lock, Machine } from '../../../runner/machine/machine.ts';
 import type { StatePaths } from '../../../runner/state.ts';
+import { Api, apiFailure } from '../../kubernetes/api.ts';
+import { kubeconfigFile } from '../../kubernetes/identity.ts';
+import { bookKubectl, hasKubectl } from '../../kubernetes/kubectl.ts';
 import { nthAddress } from '../../plan/addresses.ts';
 import { ofLab, type Plan, type PlannedMachine, subjectsOf } from '../../plan/plan.ts';
-import { kubeconfigFile } from '../health/api.ts';
-import { Api, apiFailure } from './api.ts';
 import type { Evidence, Line } from './evidence.ts';
 import { Facts } from './facts.ts';
 import {
@@ -65,10 +64,8 @@ export interface TraceOptions {
   stop?: keyof typeof STOPPABLE | undefined;
 }
 
-const kubectlFile = (paths: StatePaths) => join(paths.bin, 'kubectl');
-
-export const hasKubectl = (paths: StatePaths): boolean =>
-  existsSync(kubeconfigFile(paths)) && existsSync(kubectlFile(paths));
+export const canTrace = (paths: StatePaths): boolean =>
+  existsSync(kubeconfigFile(paths)) && hasKubectl(paths);
 
 export class TraceRun {
   /** After `run`: what the trace has left behind, and how to remove it. */
@@ -86,7 +83,7 @@ export class TraceRun {
       throw new KfsError('refused', 'only the lab stops services, and your plan has real machines', {
         next: 'run kfs trace without --stop, or watch the recordings on the page How Kubernetes works',
       });
-    if (!hasKubectl(paths))
+    if (!canTrace(paths))
       throw new KfsError('refused', 'there is no cluster to trace yet', {
         next: 'follow the book through the chapter Node, or run kfs run --route see-it-work',
       });
@@ -186,29 +183,23 @@ export class TraceRun {
       '--request-timeout=30s',
     ];
     // It isn't killed: the script would leave its child and its forwarded port behind. In a deleted namespace, it can create nothing.
-    const kubectl = execa(kubectlFile(paths), argv, { input: manifestOf(plan.domain), reject: false });
-    const { failed, stdout, stderr } = await orAbort(kubectl, signal);
-    if (failed) throw apiFailure(`kubectl apply failed: ${plain(lastLine(stderr))}`);
-    this.#heard({ source: 'kubectl', text: stdout });
+    const text = await orAbort(bookKubectl(paths)(argv, manifestOf(plan.domain)), signal);
+    this.#heard({ source: 'kubectl', text });
   }
 
   async #follow(signal: AbortSignal): Promise<void> {
     const { namespace } = this.#evidence;
     const { stop, timeoutMs } = this.#options;
     const limit = AbortSignal.timeout(timeoutMs);
-    const until = async (holds: (facts: Facts) => unknown, ms = Number.POSITIVE_INFINITY) => {
-      const end = performance.now() + ms;
-      while (!holds(this.#now()) && !limit.aborted && performance.now() < end)
-        await delay(LOOK_MS, 0, { signal });
-    };
-    const wait = (ms: number) => until(() => false, ms);
+    const waitFor = (holds: (facts: Facts) => unknown, timeout = Number.POSITIVE_INFINITY) =>
+      until(() => holds(this.#now()) || limit.aborted, { timeout, pause: LOOK_MS, signal });
     if (stop) {
-      await until(facts => facts.version('Pod', STOPPABLE[stop].turn));
-      await wait(HOLD_MS);
+      await waitFor(facts => facts.version('Pod', STOPPABLE[stop].turn));
+      await waitFor(() => false, HOLD_MS);
       for (const observer of this.#observers.values()) void observer.ask('resume');
     }
-    await until(facts => facts.version('EndpointSlice', ENDPOINT_READY, 'true'));
-    await until(ruleOf, RULE_MS);
+    await waitFor(facts => facts.version('EndpointSlice', ENDPOINT_READY, 'true'));
+    await waitFor(ruleOf, RULE_MS);
     // Only root on the pod's own node gets past the namespace's policy.
     const client = this.#observers.get(this.#now().node ?? '');
     while (client?.isAlive && !limit.aborted && !responseOf(this.#now())) {
@@ -216,7 +207,7 @@ export class TraceRun {
         client.ask('request', hostOf(namespace), nthAddress(this.#cluster.plan.services, 10)),
         signal,
       );
-      await until(responseOf, LATE_MS);
+      await waitFor(responseOf, LATE_MS);
     }
     const member = subjectsOf(this.#cluster.plan, 'etcd')
       .map(name => this.#observers.get(name))

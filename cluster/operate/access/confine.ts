@@ -1,9 +1,9 @@
 /** Prepares a namespace for somebody else: a quota, default limits, and the policies of `policy.yaml`. */
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { quantity } from '../../observe/health/capacity.ts';
+import { asList, getAll, type Kubectl, named } from '../../kubernetes/kubectl.ts';
+import { quantity } from '../../kubernetes/quantity.ts';
 import type { Plan } from '../../plan/plan.ts';
-import { asList, getAll, type Kubectl, named } from './kubectl.ts';
 import { type AccessRequest, CONTAINER_MIB, DEFAULTS } from './request.ts';
 
 /** The namespace of the people's ServiceAccounts, where they have no permissions themselves. */

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { replaceFile } from '../../../base/replace-file.ts';
 import { statePaths } from '../../../runner/state.ts';
+import { bookKubectl, type Kubectl } from '../../kubernetes/kubectl.ts';
 import { parsePlan } from '../../plan/load.ts';
 import { ONE } from '../../plan/testing/plans.ts';
 import { grant } from './grants.ts';
-import { bookKubectl, type Kubectl } from './kubectl.ts';
 import { readRequest } from './request.ts';
 
 const paths = statePaths(mkdtempSync(join(tmpdir(), 'kfs-grants-')));

@@ -2,18 +2,19 @@
  * Somebody else's access to one namespace. Each grant is a ServiceAccount with a name that is never used again, and one
  * token. Unlike a client certificate, the token becomes invalid when the account is deleted.
  */
+
 import { randomBytes } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { KfsError } from '../../../base/errors.ts';
 import { namesNear } from '../../../base/near.ts';
+import { until } from '../../../base/until.ts';
 import type { StatePaths } from '../../../runner/state.ts';
+import { asList, getAll, type Kubectl } from '../../kubernetes/kubectl.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { createKubeconfig, renderTokenKubeconfig } from '../kubeconfig.ts';
 import { type Confined, confine, PEOPLE } from './confine.ts';
-import { asList, getAll, type Kubectl } from './kubectl.ts';
 import { refuseOwnNamespace, refuseUnsafeNamespace, TOKEN_SECRET } from './obstacles.ts';
 import { type AccessRequest, accountPrefix, isSamePerson } from './request.ts';
 
@@ -170,10 +171,11 @@ async function tryOut(kubectl: Kubectl, file: string): Promise<void> {
   const secret = JSON.stringify({ apiVersion: 'v1', kind: 'Secret', metadata, type: TOKEN_SECRET });
   const words = [`--kubeconfig=${file}`, 'create', '--filename=-', '--dry-run=server', '--validate=false'];
   let answer = '';
-  for (let attempt = 0; attempt < 15; attempt++, await sleep(1000)) {
+  const isRefused = async () => {
     answer = await kubectl(words, secret).catch((error: Error) => error.message);
-    if (answer.includes('shared-namespaces-issue-no-tokens')) return;
-  }
+    return answer.includes('shared-namespaces-issue-no-tokens');
+  };
+  if (await until(isRefused, { timeout: 30_000 })) return;
   throw new KfsError('check-failed', `the new kubeconfig failed its test, and was withdrawn: ${answer}`, {
     next: 'see whether the API is up (kfs health), and run the same command again',
   });

@@ -4,10 +4,9 @@
  */
 import { z } from 'zod';
 import { KfsError } from '../../../base/errors.ts';
+import { getAll, type Kubectl, named } from '../../kubernetes/kubectl.ts';
 import { reservedBy } from '../../plan/namespaces.ts';
 import type { Plan } from '../../plan/plan.ts';
-
-import { getAll, type Kubectl, named } from './kubectl.ts';
 
 export const TOKEN_SECRET = 'kubernetes.io/service-account-token';
 

@@ -1,6 +1,8 @@
 /** Who gets which namespace, for how long, and how much of the cluster: from the words that the administrator types. */
+
 import { parseDuration } from '../../../base/duration.ts';
 import { KfsError } from '../../../base/errors.ts';
+import { typedMebibytes } from '../../kubernetes/quantity.ts';
 
 export interface Typed {
   for: string;
@@ -87,12 +89,9 @@ function readCpu(text: string): string {
   throw usage(`--cpu ${text} isn't a number of processors`, 'write it as 2, 0.5, or 500m');
 }
 
-/** All units are binary. To Kubernetes, `512m` would be half a byte. */
 function readSize(option: string, text: string, leastMib: number): string {
-  const [, number, unit = ''] =
-    /^\s*(\d{1,6}(?:\.\d+|,\d{1,2})?)\s*([mgt])i?b?\s*$/.exec(text.toLowerCase()) ?? [];
-  const mib = text.trim() === '0' ? 0 : Number(number?.replace(',', '.')) * 1024 ** 'mgt'.indexOf(unit);
-  if (mib >= leastMib) return `${Math.round(mib)}Mi`;
+  const mib = typedMebibytes(text);
+  if (mib >= leastMib) return `${mib}Mi`;
   const what = Number.isNaN(mib) ? "isn't a size" : `is less than the ${leastMib}Mi that one container gets`;
   throw usage(`${option} ${text} ${what}`, 'write it with a unit, such as 512Mi or 4Gi');
 }

@@ -1,10 +1,11 @@
 /** Runs the programs for backups that the book's steps have installed on the workstation. */
-import { lastLine } from '../../../base/words.ts';
+
 import { addAbortListener } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa, type Options } from 'execa';
 import { KfsError } from '../../../base/errors.ts';
+import { lastLine } from '../../../base/words.ts';
 import { BOOK_FOLDER, type StatePaths } from '../../../runner/state.ts';
 import { environmentFor } from '../../plan/environment.ts';
 import { loadPlan } from '../../plan/load.ts';

@@ -1,10 +1,8 @@
 /** The step `restore-people` has deleted other people's accounts. Their RoleBindings still say whose these were. */
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { z } from 'zod';
 import type { StatePaths } from '../../../runner/state.ts';
+import { bookKubectl, getAll, hasKubectl } from '../../kubernetes/kubectl.ts';
 import { listGrants } from '../access/grants.ts';
-import { bookKubectl, getAll } from '../access/kubectl.ts';
 
 const bindingSchema = z
   .object({ metadata: z.object({ namespace: z.string(), labels: z.object({ 'kfs/account': z.string() }) }) })
@@ -12,7 +10,7 @@ const bindingSchema = z
 
 /** Deletes those bindings, and returns a line for each account. */
 export async function clearEndedAccess(paths: StatePaths): Promise<string[]> {
-  if (!existsSync(join(paths.bin, 'kubectl'))) return [];
+  if (!hasKubectl(paths)) return [];
   const kubectl = bookKubectl(paths);
   const bindings = await getAll(
     kubectl,

@@ -1,7 +1,7 @@
 /** An older copy of etcd may have PVCs whose volumes have been erased since. */
 import { z } from 'zod';
 import { KfsError } from '../../../base/errors.ts';
-import { getAll, type Kubectl } from '../access/kubectl.ts';
+import { getAll, type Kubectl } from '../../kubernetes/kubectl.ts';
 import type { Trash } from '../undo/trash.ts';
 
 const volumeSchema = z.object({

@@ -1,7 +1,7 @@
 /** Reads and creates the objects of one namespace. Every method is safe to repeat. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { KfsError } from '../../../base/errors.ts';
-import { asList, getAll, type Kubectl, named } from '../access/kubectl.ts';
+import { asList, getAll, type Kubectl, named } from '../../kubernetes/kubectl.ts';
 import {
   isUnfinished,
   type KubeObject,

@@ -1,8 +1,9 @@
 /** The trash and the copies of etcd, through the scripts of the page "A trash for volumes". */
-import { lastLine } from '../../../base/words.ts';
+
 import { execa } from 'execa';
 import { z } from 'zod';
 import { KfsError } from '../../../base/errors.ts';
+import { lastLine } from '../../../base/words.ts';
 import type { StatePaths } from '../../../runner/state.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { type KubeObject, objectSchema } from './objects.ts';
@@ -102,13 +103,9 @@ export async function findTrash(
     return trashOver(async (...words) => {
       const { failed, stdout, stderr } = await ssh(name, words);
       if (!failed) return stdout;
-      throw new KfsError(
-        'step-failed',
-        `${words[0]} failed on ${name}: ${lastLine(stderr)}`,
-        {
-          next: 'see whether the cluster is healthy (kfs health), and run the same command again',
-        },
-      );
+      throw new KfsError('step-failed', `${words[0]} failed on ${name}: ${lastLine(stderr)}`, {
+        next: 'see whether the cluster is healthy (kfs health), and run the same command again',
+      });
     });
   }
   signal.throwIfAborted();

@@ -1,6 +1,13 @@
 /** The panel beside the tree: everything about one item, or an overview of a directory or a group. */
 import { count } from '../../../base/words.ts';
-import { commandsFor, type Fact, factsOf, linesOf, printable, type Value } from '../../../cluster/observe/explain/model/details.ts';
+import {
+  commandsFor,
+  type Fact,
+  factsOf,
+  linesOf,
+  printable,
+  type Value,
+} from '../../../cluster/observe/explain/model/details.ts';
 import {
   type ExplainedMachine,
   type FileItem,

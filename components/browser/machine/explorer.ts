@@ -129,11 +129,7 @@ export class Explorer {
     else
       this.#details.replaceChildren(
         this.#back,
-        h(
-          'p',
-          { class: 'machine-purpose' },
-          `Nothing among ${count(machine.items.length, 'item')} matches.`,
-        ),
+        h('p', { class: 'machine-purpose' }, `Nothing among ${count(machine.items.length, 'item')} matches.`),
       );
   }
 

@@ -132,8 +132,7 @@ export function commandsFor(item: Item, { machine, origins }: ExplainedMachine):
 }
 
 export function summaryOf(machine: ExplainedMachine): { headline: string; counts: string } {
-  const count = (kind: Item['kind']) =>
-    count(machine.items.filter(item => item.kind === kind).length, kind);
+  const ofKind = (kind: Item['kind']) => count(machine.items.filter(item => item.kind === kind).length, kind);
   const findings = findingsOf(machine).length;
   const uncompared = machine.items.filter(
     item => item.kind === 'file' && standingOf(item) === 'not compared',
@@ -144,7 +143,7 @@ export function summaryOf(machine: ExplainedMachine): { headline: string; counts
         ? `The book accounts for every file, port, and unit of ${machine.machine}.`
         : `The book can’t account for ${count(findings, 'thing')} on ${machine.machine}.`,
     counts:
-      `${count('port')}, ${count('unit')}, ${count('process')}, and ${count('file')}, mostly in /etc, /usr/local, and /opt. ` +
+      `${ofKind('port')}, ${ofKind('unit')}, ${ofKind('process')}, and ${ofKind('file')}, mostly in /etc, /usr/local, and /opt. ` +
       `Not compared: ${count(uncompared.length, 'file')}.`,
   };
 }

@@ -1,5 +1,7 @@
 /** Copies a journal for another computer, and checks one that comes back. */
 import { backup, DatabaseSync } from 'node:sqlite';
+import type { Recorded } from './journal.ts';
+import { repeatedChecks } from './repeats.ts';
 import { assertNotNewer, versionOf } from './schema.ts';
 import { journalError, PATIENCE_MS, sqliteCode } from './sqlite-error.ts';
 
@@ -19,12 +21,22 @@ export async function copyJournal(from: string, to: string): Promise<void> {
 export function problemOfCopy(copy: string, original: string): string | undefined {
   const events = eventsOf(copy);
   if (!events) return 'its journal is missing or damaged';
-  const isContinued = (eventsOf(original) ?? []).every((event, index) => event === events[index]);
+  const ours = eventsOf(original) ?? [];
+  // The other computer may have pruned checks, which its newer ones repeat.
+  const newer = events.filter(({ seq }) => seq > (ours.at(-1)?.seq ?? 0));
+  const repeated = repeatedChecks([...ours, ...newer].map(({ event }) => event));
+  const linesOf = (all: Recorded[]) =>
+    all.flatMap(({ seq, event }) => {
+      const run = 'run' in event ? event.run : '';
+      return repeated.has(run) ? [] : `${seq} ${event.at} ${event.type} ${run}`;
+    });
+  const theirs = linesOf(events);
+  const isContinued = linesOf(ours).every((line, index) => line === theirs[index]);
   return isContinued ? undefined : 'its journal lacks progress that was made here';
 }
 
-/** A line that identifies each event. Undefined if the file is damaged. */
-function eventsOf(file: string): unknown[] | undefined {
+/** Undefined if the file is damaged. */
+function eventsOf(file: string): Recorded[] | undefined {
   let db: DatabaseSync | undefined;
   try {
     db = new DatabaseSync(file, { timeout: PATIENCE_MS });
@@ -33,11 +45,11 @@ function eventsOf(file: string): unknown[] | undefined {
     db.exec('PRAGMA wal_checkpoint(TRUNCATE)');
     if (versionOf(db) === 0) return [];
     return db
-      .prepare("SELECT concat_ws(' ', seq, at, type, run) AS line FROM events ORDER BY seq")
+      .prepare('SELECT seq, body FROM events ORDER BY seq')
       .all()
-      .map(({ line }) => line);
+      .map(({ seq, body }) => ({ seq: Number(seq), event: JSON.parse(body as string) }));
   } catch (error) {
-    if (sqliteCode(error) === undefined) throw error;
+    if (sqliteCode(error) === undefined && !(error instanceof SyntaxError)) throw error;
     return undefined;
   } finally {
     db?.close();

@@ -1,6 +1,6 @@
 /**
  * Facts on disk: what ran where, when, with which text and outcome. Events are appended and never changed; the
- * state of the book is derived from them.
+ * state of the book is derived from them. Only repeated passing checks are ever deleted, when the journal is opened.
  *
  * Every event is in the write-ahead log when `append` returns, so that a killed runner loses none. The kernel's
  * power cut is met twice a run: `run.started` is on the disk before anything is started on a host, and
@@ -13,6 +13,7 @@ import { DatabaseSync } from 'node:sqlite';
 import type { JournalEvent } from '../events.ts';
 import type { StatePaths } from '../state.ts';
 import { takeOwnership } from './owner.ts';
+import { prune } from './prune.ts';
 import { migrate } from './schema.ts';
 import { damaged, journalError, PATIENCE_MS } from './sqlite-error.ts';
 
@@ -49,7 +50,7 @@ export function openJournal(paths: StatePaths): Journal {
     const owner = takeOwnership(file);
     try {
       assertNotEmptied(paths);
-      const db = openDatabase(file);
+      const db = openDatabase(paths);
       return writer(db, file, () => {
         if (db.isOpen) db.close();
         owner.release();
@@ -68,7 +69,8 @@ export function assertNotEmptied({ journal, transcripts }: StatePaths): void {
     throw damaged(journal, "it's empty, although steps have run");
 }
 
-function openDatabase(file: string): DatabaseSync {
+function openDatabase(paths: StatePaths): DatabaseSync {
+  const file = paths.journal;
   const db = new DatabaseSync(file, { timeout: PATIENCE_MS });
   try {
     // Before anything is written: a damaged file is left as it is.
@@ -76,6 +78,7 @@ function openDatabase(file: string): DatabaseSync {
     if (problem?.quick_check !== 'ok') throw damaged(file, problem?.quick_check ?? 'it cannot be checked');
     db.exec('PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL;');
     migrate(db, file);
+    prune(db, paths);
     return db;
   } catch (error) {
     db.close();

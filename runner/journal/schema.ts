@@ -22,12 +22,12 @@ const MIGRATIONS = [
 export const SCHEMA_VERSION = MIGRATIONS.length;
 
 function appendOnly(table: string): string {
-  return ['UPDATE', 'DELETE']
-    .map(
-      verb => `CREATE TRIGGER ${table}_no_${verb.toLowerCase()} BEFORE ${verb} ON ${table}
-        BEGIN SELECT RAISE(ABORT, 'the journal is append-only'); END;`,
-    )
-    .join('\n');
+  return `${refusal(table, 'UPDATE')}\n${refusal(table, 'DELETE')}`;
+}
+
+export function refusal(table: string, verb: 'UPDATE' | 'DELETE'): string {
+  return `CREATE TRIGGER ${table}_no_${verb.toLowerCase()} BEFORE ${verb} ON ${table}
+        BEGIN SELECT RAISE(ABORT, 'the journal is append-only'); END;`;
 }
 
 export const versionOf = (db: DatabaseSync): number =>

@@ -4,6 +4,7 @@ import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Manifest, Step } from '../../book/manifest.ts';
 import type { Cell, JournalEvent, Outcome, RunMode } from '../../events.ts';
+import type { Recorded } from '../../journal/journal.ts';
 import { Cells } from '../cells/derive.ts';
 import { History } from '../cells/history.ts';
 import { Book } from '../cells/subjects.ts';
@@ -110,8 +111,11 @@ export class TestJournal {
     return this.#manifest.steps.find(step => step.id === id)!;
   }
 
-  cells(): Cells {
-    const history = new History(this.#events.map((event, index) => ({ seq: index + 1, event })));
+  recorded(): Recorded[] {
+    return this.#events.map((event, index) => ({ seq: index + 1, event }));
+  }
+
+  cells(history = new History(this.recorded())): Cells {
     const inputs = (step: Step) => this.#inputs(step.id);
     const text = (digest: string) => this.#texts.get(digest);
     return new Cells({ book: new Book(this.#manifest, this.#plan, CLUSTER_RULES), history, inputs, text });

@@ -3,6 +3,7 @@
  * book has each of them.
  */
 import { KfsError } from '../base/errors.ts';
+import { MIGRATES_BEFORE } from './migrations/steps.ts';
 
 /** A procedure's point of no return. Until this step is done everywhere, each attempt begins with the first step. */
 export const COMMITS: Record<string, string> = {
@@ -74,6 +75,6 @@ export const STEPS = {
   },
 };
 
-export const KNOWN_STEPS: string[] = [COMMITS, ...Object.values(STEPS)]
+export const KNOWN_STEPS: string[] = [COMMITS, MIGRATES_BEFORE, ...Object.values(STEPS)]
   .flatMap(group => Object.values(group).flat())
   .concat(fillSteps([...REPLACE_ETCD, ...RESTART_KUBELETS], true));

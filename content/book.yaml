@@ -63,22 +63,6 @@ routes:
 # `kfs upgrade` runs a new `step` if a later one of its chapter is done. It runs these, too, once their needs are proven:
 # new events, and new steps at the end of a chapter.
 added: []
-# Steps of earlier editions, each with the step that replaces it.
-retired:
-  control-first-again: base-inside
-  scale-block-key: storage-older-volumes
-  scale-block-driver: storage-older-volumes
-  scale-block-image: scale-single
-  scale-failover: scale-defaults-control
-  scale-connections: scale-defaults-machines
-  scale-monitor-silence: scale-defaults-machines
-  scale-mds-watch: scale-defaults-machines
-  scale-mds-journal: scale-defaults-cluster
-  scale-block-silence: scale-defaults-cluster
-# Steps that are printed in an appendix, but run as the last ones of these pages.
-included:
-  one-machine/storage-move: [storage-older-volumes]
-  many-machines/scale-out-files: [scale-defaults-control, scale-defaults-machines, scale-defaults-cluster]
 # A step's former digest, with the one that does the same for every plan that the former accepted. Nothing becomes stale.
 equivalent:
   # proof-examples-remove, which leaves a namespace alone that no example has created

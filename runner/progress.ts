@@ -22,7 +22,6 @@ export type CountedStep = Pick<
   | 'lesson'
   | 'byHand'
   | 'asked'
-  | 'migrates'
 >;
 export type CountedPage = Pick<Page, 'slug' | 'title' | 'allowMs'>;
 export interface CountedChapter {

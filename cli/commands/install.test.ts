@@ -33,6 +33,7 @@ test('other hardware under a known name is armed with a config for that hardware
   const at = ['--book', join(cwd, 'book'), '--state', cwd];
   const kfs = (words: string) => execFileSync(join(CHECKOUT, 'kfs'), [...at, ...words.split(' ')]);
   put('book/docs/1-one.mdx', PAGE);
+  put('book/book.yaml', 'hooks: { config: os-config }');
   put(`mirror/${IMAGE_PATH}/os.raw.zst`, '');
   const machine = 'mac=52:54:00:00:00:01,address=192.0.2.21,disk=/dev/sda,data=/dev/sdb';
   kfs(`plan init --subnet 192.0.2.0/24 --workstation 192.0.2.10 --machine ${machine}`);

@@ -4,7 +4,6 @@ import { KfsError } from '../../base/errors.ts';
 import { namesNear } from '../../base/near.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
 import { namesIn } from '../../runner/book/named.ts';
-import { refuseRetired } from '../../runner/book/retired.ts';
 import { isServed } from '../../runner/control/socket.ts';
 import type { Runner } from '../../runner/run/runner.ts';
 import type { Workspace } from '../../runner/state.ts';
@@ -72,7 +71,6 @@ export function assertKnown(manifest: Manifest, what: string[]): void {
   const known = namesIn(manifest);
   const unknown = what.find(name => !known.includes(name));
   if (unknown === undefined) return;
-  refuseRetired(manifest, unknown);
   const near = namesNear(unknown, known);
   throw new KfsError('step-unknown', `the book has no step, page, chapter, or part named ${unknown}`, {
     next: near.length > 0 ? `did you mean ${near.join(', ')}?` : '`kfs status` lists all steps',

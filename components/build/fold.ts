@@ -11,16 +11,14 @@ export interface Fold {
 }
 
 const SEVERAL = 'your cluster has several machines';
-const EARLIER = 'you built your cluster with an earlier edition';
 
 /** Follows "Only if". Undefined for a step that every cluster needs. */
 export function conditionOf(step: Step): string | undefined {
-  if (step.migrates) return EARLIER;
   if (step.when?.includes('several') || (step.for ?? step.on).startsWith('new')) return SEVERAL;
   return undefined;
 }
 
-/** On a page about several machines or earlier editions, such steps are the common case. */
+/** On a page about several machines, such steps are the common case. */
 export const foldsByItself = (step: Step, page: readonly Step[]): boolean =>
   conditionOf(step) !== undefined && page.filter(conditionOf).length * 2 < page.length;
 

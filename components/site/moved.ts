@@ -54,12 +54,8 @@ export function movedAnchors(book: Book, released: Released): { moved: MovedAnch
   return { moved, lost };
 }
 
-/** Where each step is today, or the one that has replaced it. An id is unique in the book, so this holds for every page. */
-export function stepAddresses({ chapters, manifest: { retired = {} } }: Book): Record<string, string> {
+/** Where each step is today. An id is unique in the book, so this holds for every page. */
+export function stepAddresses({ chapters }: Book): Record<string, string> {
   const steps = chapters.flatMap(page => page.steps);
-  const today = Object.fromEntries(steps.map(({ id, page }) => [id, `${page}/#step-${id}`]));
-  const former = Object.entries(retired).flatMap(([id, successor]) =>
-    today[successor] ? [[id, today[successor]]] : [],
-  );
-  return { ...Object.fromEntries(former), ...today };
+  return Object.fromEntries(steps.map(({ id, page }) => [id, `${page}/#step-${id}`]));
 }

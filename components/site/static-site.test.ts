@@ -214,11 +214,7 @@ test('a link to a section that is on another page of its chapter now leads there
   const page = await open(`${BASE}one-machine/ceph/#step-ceph-osd`);
   await page.waitForURL(`**${BASE}one-machine/ceph-disks/#step-ceph-osd`);
   assert.ok(await page.locator('#step-ceph-osd').isVisible());
-  for (const [old, step] of [
-    ['scale-out-pods/#step-scale-failover', 'scale-defaults-control'],
-    ['scale-out-volumes/#step-scale-block-key', 'storage-older-volumes'],
-    ['scale-out-drills/#drill-ledger-stop', 'drill-ledger-stop'],
-  ]) {
+  for (const [old, step] of [['scale-out-drills/#drill-ledger-stop', 'drill-ledger-stop']]) {
     await page.goto(new URL(`${BASE}many-machines/${old}`, page.url()).href, { waitUntil: 'commit' });
     await page.locator(`#step-${step}`).waitFor();
   }

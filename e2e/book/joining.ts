@@ -19,7 +19,7 @@ const AWAY = 'away-services';
 const SCALE_OUT = 'many-machines/scale-out';
 /** What a join leaves to the reader, up to `GROWN`. The second run fails if it leaves more. */
 const LEFT_BY_A_JOIN = [
-  ['trust-backup', 'os-stick', 'storage-older-volumes'],
+  ['trust-backup', 'os-stick'],
   ['--from', SCALE_OUT, '--to', GROWN],
 ];
 

@@ -8,14 +8,14 @@ const LEDGERS = 'many-machines/scale-out-ledger';
 const CHOSEN = ['software-build', 'trust-copies-rehearsed'];
 const LEFT_OUT = /proof-(conformance|recovery|first-week)$/;
 
-function isNeeded({ id, kind, page, either, drill, example, lesson, migrates, reboots }: Step): boolean {
+function isNeeded({ id, kind, page, either, drill, example, lesson, reboots }: Step): boolean {
   if (either !== undefined) return CHOSEN.includes(id);
   const isLesson = kind === 'show' || lesson || reboots || (example && kind === 'event');
-  return !isLesson && !migrates && !LEFT_OUT.test(page) && (!drill || page === LEDGERS);
+  return !isLesson && !LEFT_OUT.test(page) && (!drill || page === LEDGERS);
 }
 
 /** Their ids, from the first page to the step `last`. */
-export const shortestWay = (manifest: Manifest, last: string, machines: number): string[] =>
+export const shortestWay = (manifest: Pick<Manifest, 'steps'>, last: string, machines: number): string[] =>
   manifest.steps
     .slice(0, manifest.steps.indexOf(stepById(manifest, last)) + 1)
     .filter(isNeeded)

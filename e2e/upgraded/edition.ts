@@ -1,5 +1,5 @@
 /** The editions of the book that count as released, from the history of this checkout. */
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
 import { CHECKOUT } from '../../runner/state.ts';
@@ -58,7 +58,7 @@ export const EDITIONS: Edition[] = [
     minutes: 45,
     disk: '20',
     machines: 1,
-    adapt: allowHelperPods,
+    adapt: adaptFirstEdition,
   },
 ];
 
@@ -85,8 +85,9 @@ function useTodaysBuilder(folder: string): void {
   copyFileSync(join(CHECKOUT, file), join(folder, file));
 }
 
-/** Its provisioner gave helper pods their capabilities unasked. Today's needs an option for that. */
-function allowHelperPods(folder: string): void {
+function adaptFirstEdition(folder: string): void {
+  appendFileSync(join(folder, 'content/book.yaml'), '\nhooks: { config: os-config }\n');
+  // Its provisioner gave helper pods their capabilities unasked. Today's needs an option for that.
   const storage = join(folder, 'content/docs/one-machine/09-storage.mdx');
   const text = readFileSync(storage, 'utf8');
   writeFileSync(

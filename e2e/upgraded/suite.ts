@@ -13,6 +13,7 @@ import { failure, type Part } from '../harness/suite.ts';
 import { lacking, succeeded, type TestCluster, type Trials, tryInOrder } from '../living/trials.ts';
 import { cacheIsFreed } from './cache.ts';
 import { EDITIONS, type Edition, unpack, whyAbsent } from './edition.ts';
+import { formerSteps } from './former-book.ts';
 import { putIn, storeImage } from './mine.ts';
 import { followsToNewNode, writeToScriptVolume } from './script-volume.ts';
 
@@ -21,8 +22,8 @@ const MACHINES = ['n1', 'n2', 'n3'];
 /** By then, a cluster has everything that it could lose. */
 const lastStep = (machines: number): string => (machines > 1 ? 'scale-single' : 'proof-shop-open');
 
-const stepsFor = async (machines: number, book = CHECKOUT): Promise<string[]> =>
-  shortestWay(await compileBook(book), lastStep(machines), machines);
+const stepsFor = async (machines: number, former?: string): Promise<string[]> =>
+  shortestWay(await (former ? formerSteps(former) : compileBook(CHECKOUT)), lastStep(machines), machines);
 
 /** An upgrade builds no new image or stick, and the greeting still names the earlier checkout. */
 const OF_THE_CHECKOUT = ['first-step', 'os-image', 'os-stick'];

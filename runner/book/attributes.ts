@@ -41,7 +41,7 @@ export const FORMS: Record<string, { form: Form; kinds: readonly StepKind[] }> =
   restarts: { form: 'ids', kinds: ['step', 'event'] },
   founds: { form: 'id', kinds: ['step'] },
   optional: { form: 'reasons', kinds: KINDS },
-  migrates: { form: 'flag', kinds: ['event'] },
+  undoes: { form: 'ids', kinds: ['event'] },
 };
 
 /** The values of `optional`: why the runner may leave a step out, and which kinds may say so. */

@@ -102,7 +102,7 @@ function toStep(read: ReadFence, at: Pick<Step, 'chapter' | 'page'>, check: Chec
     ...(reasons.includes('lesson') ? { lesson: true } : {}),
     ...(reasons.includes('example') ? { example: true } : {}),
     ...(reasons.includes('asked') ? { asked: true } : {}),
-    ...(read.values.has('migrates') ? { migrates: true } : {}),
+    ...optional('undoes', list('undoes')),
     ...(reasons.includes('allmachines') ? { allMachines: true } : {}),
     ...(reasons.includes('byhand') ? { byHand: true } : {}),
     text: fence.text,

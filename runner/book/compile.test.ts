@@ -104,6 +104,15 @@ test('without an outline, numbers in names count as numbers, and a folder begins
   );
 });
 
+test('a book.yaml without parts leaves the order to the names', async context => {
+  const files = { ...emptyPages('1-b.mdx', '2-a.mdx'), 'content/book.yaml': 'title: Mine' };
+  const { outline, manifest, findings } = await readBook(bookFolder(context, files));
+  assert.deepEqual(
+    [outline.title, manifest.chapters.map(({ slug }) => slug), findings],
+    ['Mine', ['b', 'a'], []],
+  );
+});
+
 test('two files with one address are refused, and so is a part that another one interrupts', async context => {
   const said = async (files: Record<string, string>) =>
     brief((await readBook(bookFolder(context, files))).findings).join('\n');

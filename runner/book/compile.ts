@@ -8,7 +8,6 @@ import { KfsError } from '../../base/errors.ts';
 import { type CompiledChapter, compileChapter } from './chapter.ts';
 import { BookError, type Finding } from './finding.ts';
 import { healthTestsIn } from './health.ts';
-import { withIncluded } from './included.ts';
 import type { Chapter, Manifest, Page } from './manifest.ts';
 import { cachedManifest } from './manifest-cache.ts';
 import { type Outline, type OutlineChapter, outlineFromFiles, outlineFromYaml } from './outline.ts';
@@ -56,7 +55,7 @@ export async function readBook(dir: string): Promise<CompiledBook> {
   const pages: CompiledChapter[] = [];
   for (const path of outline.pages) pages.push(await compile(path, {}));
   const findings = [...outline.findings, ...[...chapters, ...pages].flatMap(chapter => chapter.findings)];
-  const manifest = toManifest(outline, withIncluded(outline, chapters));
+  const manifest = toManifest(outline, chapters);
   return { manifest, outline, chapters, pages, findings: [...findings, ...crossFindings(chapters, pages)] };
 }
 
@@ -87,9 +86,6 @@ async function chapterFiles(docs: string): Promise<string[]> {
   }
 }
 
-/** The first edition has no `hooks`, and `--book` must still open it. */
-const FIRST_HOOKS = { config: 'os-config', remove: 'scale-gone' };
-
 function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
   const steps = compiled.flatMap(one => one.steps);
   const pages = new Map(compiled.map(({ page }) => [page.slug, page]));
@@ -107,7 +103,7 @@ function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
   };
   const troubles = compiled.flatMap(({ page, parsed }) => troublesOf(parsed.troubles, page.slug, page.title));
   const exercises = compiled.flatMap(({ parsed }) => parsed.exercises);
-  const { hooks = FIRST_HOOKS, procedures, added, equivalent, retired, routes } = outline.settings;
+  const { hooks = {}, procedures, added, equivalent, routes } = outline.settings;
   // An entry with an unknown step is left out, so that no command runs a part of it.
   const existing = <Ids extends string | string[]>(written: Partial<Record<string, Ids>>) =>
     Object.fromEntries(
@@ -122,7 +118,6 @@ function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
     ...(procedures && { procedures: existing(procedures) }),
     ...(added && { added }),
     ...(equivalent && { equivalent }),
-    ...(retired && { retired }),
     ...(routes && { routes: routes.map(route => routeOf(route, contents)) }),
     ...(troubles.length > 0 && { troubles }),
     ...(exercises.length > 0 && { exercises }),

@@ -84,8 +84,8 @@ export interface Step {
   lesson?: boolean;
   /** Creates or uses one of the book's examples, so it's skipped once the reader has removed them. */
   example?: boolean;
-  /** Undoes what an earlier edition did. A machine that joins doesn't need it, and a run of stale steps includes it. */
-  migrates?: boolean;
+  /** Steps that the book no longer has. It's skipped unless the journal has a run of one of them. */
+  undoes?: string[];
   /** Runs only by its own name, or in a procedure. Otherwise it counts as skipped. */
   asked?: boolean;
   /** It causes the fault of this exercise, or is its solution. */
@@ -220,8 +220,6 @@ export interface Manifest {
   procedures?: Record<string, string[]>;
   /** Steps that an upgrade gives to every cluster that has what they need, wherever they are in the book. */
   added?: string[];
-  /** The ids of earlier editions' steps, each with the step that replaces it. */
-  retired?: Record<string, string>;
   /** A step's former digest, with the one that does the same wherever the former could run. */
   equivalent?: Record<string, string>;
   routes?: Route[];

@@ -1,4 +1,4 @@
-/** The book's parts and chapters in reading order, from `content/book.yaml`, or by name for a folder without one. */
+/** The book's parts and chapters in reading order, from `content/book.yaml`, or by name if that lists no parts. */
 
 import type { Source } from '../../base/yaml-source.ts';
 import type { Finding } from './finding.ts';
@@ -40,6 +40,9 @@ export interface Outline {
 export function outlineFromYaml(yaml: string, file: string, files: readonly string[]): Outline {
   const { settings, source, findings } = readSettings(yaml, file);
   if (findings.length > 0) return { title: '', parts: [], pages: [], settings, findings };
+  const repository = repositoryOf(settings.repository);
+  const named = { title: settings.title, ...(repository && { repository }), settings, source };
+  if (settings.parts.length === 0) return { ...outlineFromFiles(files), ...named };
   const bySlug = new Map(files.map(path => [slugOfFile(path), path]));
   let counted = 0;
   const parts = settings.parts.map(part => {
@@ -48,12 +51,8 @@ export function outlineFromYaml(yaml: string, file: string, files: readonly stri
   });
   const listed = new Set(pagesOf({ parts }).map(page => page.file));
   const others = files.filter(path => !listed.has(path));
-  const repository = repositoryOf(settings.repository);
   return {
-    title: settings.title,
-    ...(repository && { repository }),
-    settings,
-    source,
+    ...named,
     parts,
     pages: others.filter(path => !path.includes('/')),
     findings: [

@@ -11,7 +11,7 @@ const [A, B] = ['a', 'b'].map(letter => letter.repeat(64));
 
 /** Each text begins on line 2. */
 const MISTAKES: [string, RegExp][] = [
-  ['retierd: {}', /^2: there is no key `retierd`.*did you mean `retired`/],
+  ['procedrues: {}', /^2: there is no key `procedrues`.*did you mean `procedures`/],
   ['hooks:\n  config: go\n  other: go', /^4: there is no key `hooks.other`.*one of config, remove/],
   ['hooks: [go]', /^2: `hooks` has the wrong form.*keys with values/],
   ['hooks:\n  remove: gone', /^3: `hooks.remove` names `gone`, which is no step/],
@@ -23,10 +23,6 @@ const MISTAKES: [string, RegExp][] = [
     'parts:\n  - slug: part\n    chapters:\n      - slug: one\n      - slug: one',
     /^6: .*repeats `part\/one`/,
   ],
-  ['retired:\n  old: no-such-step', /^3: `retired.old` names `no-such-step`, which is no step/],
-  ['retired:\n  go: go', /^3: `retired.go` is still a step/],
-  ['included:\n  no/where: [go]', /^3: .*`no\/where`, which is no page/],
-  ['included:\n  part/one:\n    - go\n    - goo', /^5: .*`goo`, which is no step.*did you mean `go`/],
   [`equivalent:\n  abc: ${A}`, /^3: .*64 hex digits/],
   [`equivalent:\n  ${A}: ${B}`, /^3: .*a digest that no step has/],
   [`${ROUTE}, allow: soon }`, /^3: .*a duration/],
@@ -35,7 +31,7 @@ const MISTAKES: [string, RegExp][] = [
   [`${ROUTE}, lessons: [go] }`, /^3: .*which is no page/],
   [`${ROUTE} }\n  - { name: r, title: S, about: B }`, /^4: .*repeats `r`/],
   ['title: again', /^2: this isn't valid YAML/],
-  ['releases:\nretired:\n  old: go', /^$/],
+  ['releases:\nadded: [go]', /^$/],
 ];
 
 for (const [text, expected] of MISTAKES)

@@ -63,8 +63,6 @@ const bookSchema = fields({
   procedures: z.record(text, names).optional(),
   routes: z.array(route).optional(),
   added: names.optional(),
-  retired: z.record(text, text).optional(),
-  included: z.record(text, names).default({}),
   equivalent: z.record(digest, digest).optional(),
   parts: z.array(part).default([]),
 });

@@ -24,7 +24,6 @@ export interface StepInfo
     | 'labOnly'
     | 'drill'
     | 'asked'
-    | 'migrates'
     | 'lesson'
     | 'byHand'
     | 'digest'

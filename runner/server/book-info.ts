@@ -47,7 +47,6 @@ function stepInfo(step: Step): StepInfo {
     ...(step.labOnly && { labOnly: true }),
     ...(step.drill && { drill: true }),
     ...(step.asked && { asked: true }),
-    ...(step.migrates && { migrates: true }),
     ...(step.lesson && { lesson: true }),
     ...(step.byHand && { byHand: true }),
   };

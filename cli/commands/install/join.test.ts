@@ -46,6 +46,7 @@ test("it ends with status 1 if waiting can't help, and `install status` says why
   const book = bookFolder(t, {
     'docs/01-one.mdx': steps.replace(' needs="shake"', ''),
     'state/cluster.yaml': proposePlan(2, 'uml', 'nowhere'),
+    'book.yaml': 'hooks: { config: os-config }',
     'state/nowhere': 'Host *\n  ProxyCommand false\n',
   });
   const paths = statePaths(join(book, 'state'));

@@ -60,6 +60,7 @@ true
 \`\`\`
 `;
   writeFileSync(join(folder, 'book', 'docs', '1-one.mdx'), `---\ntitle: One\n---\n\n${GREET}\n${gone}`);
+  writeFileSync(join(folder, 'book', 'book.yaml'), 'hooks: { remove: scale-gone }');
   const workers = [2, 3].flatMap(number => machine(number, 'storage+node'));
   assert.equal(kfs('plan', ...PLAN, ...machine(1, ALL), ...workers).stderr, '');
   assert.equal(kfs('run', 'greet').status, 0);

@@ -99,7 +99,7 @@ test('every path in a command or a check is one that a step, the image, or conte
 });
 
 test('the notes and the recording name only steps that exist', () => {
-  const ids = new Set([...manifest.steps.map(({ id }) => id), ...Object.keys(manifest.retired ?? {})]);
+  const ids = new Set(manifest.steps.map(({ id }) => id));
   const named = [
     ...[...notes.created, ...notes.units].flatMap(({ step }) => step ?? []),
     ...recording.origins.flatMap(({ href }) => href?.split('#step-')[1] ?? []),

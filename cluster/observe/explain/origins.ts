@@ -35,8 +35,8 @@ export class Origins {
   }
 
   #placeOf(id: string): Pick<Origin, 'about' | 'href'> {
-    const { steps, chapters, retired } = this.#manifest;
-    const step = steps.find(one => one.id === (retired?.[id] ?? id));
+    const { steps, chapters } = this.#manifest;
+    const step = steps.find(one => one.id === id);
     if (!step) return { about: 'of an earlier edition' };
     const page = chapters.flatMap(({ pages }) => pages).find(({ slug }) => slug === step.page);
     const titles = new Set([page?.title, step.heading.text].filter(Boolean));

@@ -124,11 +124,13 @@ function withPrecautions(operator: Operator, progress: DoneKeys, upgrade: Upgrad
       ...(cell.status === 'done' ? [] : [procedure(STEPS.upgrade.moveVirtualIp, cell)]),
       cellStage(operator, [cell]),
     );
-  const precautionFor = ({ id, restarts = [] }: Step) => {
+  const precautionFor = ({ id, restarts = [], undoes }: Step) => {
     if (id === STEPS.upgrade.kubelet) return drains(upgrade) ? onEmptyNode : undefined;
     // On the way back, the engine must choose the order, because it takes an unwell machine first.
     const pausesApi = restarts.some(service => ['etcd', 'kube-apiserver'].includes(service));
-    return pausesApi && !upgrade.back ? withoutAddress : undefined;
+    if (pausesApi && !upgrade.back) return withoutAddress;
+    // In one series with the others, a migration would run at its place in the book, which is the end.
+    return undoes && ((cell: Cell) => cellStage(operator, [cell]));
   };
   const isBroken = ({ status }: Cell) => Number(!['done', 'stale'].includes(status));
   const stages: Stage[] = [];

@@ -7,6 +7,7 @@ import { latest } from '../../../runner/run/cells/fold.ts';
 import { type Book, type CellRef, keyOf } from '../../../runner/run/cells/subjects.ts';
 import { expand } from '../../../runner/run/series/selection.ts';
 import { ofLab } from '../../plan/plan.ts';
+import { MIGRATES_BEFORE } from '../../migrations/steps.ts';
 import { type Change, versionVariable } from './versions.ts';
 
 /** Steps with these pass the mirror or the plan on, so another version may leave their copies behind. */
@@ -17,7 +18,7 @@ const buildVariable = (component: string): string => `KFS_BUILD_${component.toUp
 /**
  * In the book's order: the stale cells, those that failed on the way, and all others that use a changed version. The
  * last ones run only if their check fails, such as that of a program whose file was replaced and put back. `adds`
- * includes the steps that this edition has added.
+ * includes the steps that this edition has added, and the migrations, each at its place.
  */
 export function workOf(book: Book, cells: Cells, changes: Change[], adds = false): Cell[] {
   const names = changes.flatMap(({ component }) => [
@@ -43,10 +44,14 @@ export function workOf(book: Book, cells: Cells, changes: Change[], adds = false
     const missing = book.cells().filter(ref => wanted.has(keyOf(ref)) && !latest(cells.folded(ref)));
     for (const ref of missing) for (const key of withNeeds(book, cells, ref, keys) ?? []) keys.add(key);
   }
-  return cells.all().filter(cell => keys.has(keyOf(cell)));
+  const place = ({ step }: Cell) => {
+    const before = MIGRATES_BEFORE[step];
+    return book.manifest.steps.findIndex(({ id }) => id === (before ?? step)) - (before ? 0.5 : 0);
+  };
+  return cells.all().filter(cell => keys.has(keyOf(cell))).sort((a, b) => place(a) - place(b));
 }
 
-/** The settings that were never made, although the reader has passed their place, and those that the book lists. */
+/** The settings that were never made, although the reader has passed their place, those that the book lists, and the migrations. */
 function additions(book: Book, cells: Cells): Cell[] {
   const all = cells.all();
   const ran = all.filter(cell => latest(cells.folded(cell)));
@@ -61,7 +66,7 @@ function additions(book: Book, cells: Cells): Cell[] {
   return all.filter(cell => {
     const step = book.step(cell.step)!;
     if (latest(cells.folded(cell))) return false;
-    if (book.manifest.added?.includes(step.id)) return true;
+    if (step.undoes || book.manifest.added?.includes(step.id)) return true;
     const isChoice = step.handsMs || step.either || step.notRun || step.byHand || step.unless;
     return step.kind === 'step' && !isChoice && isPassed(step, cell);
   });

@@ -10,7 +10,7 @@ export function referenceFindings({ settings, source }: Outline, book: Manifest)
   if (!source) return [];
   const findings: Finding[] = [];
   const report = (path: YamlPath, what: string, mend: string) => {
-    const rule = ['hooks', 'procedures', 'included'].includes(String(path[0])) ? 'hooks' : 'outline';
+    const rule = ['hooks', 'procedures'].includes(String(path[0])) ? 'hooks' : 'outline';
     const place = placeOf(source, path);
     findings.push({
       place,
@@ -39,15 +39,9 @@ export function referenceFindings({ settings, source }: Outline, book: Manifest)
     seen.add(`${path[0]} ${name}`);
   };
 
-  for (const key of ['hooks', 'procedures', 'retired', 'included'] as const)
+  for (const key of ['hooks', 'procedures'] as const)
     for (const [name, ids] of Object.entries(settings[key] ?? {})) expect('step', [key, name], ids);
   expect('step', ['added'], settings.added);
-  for (const id of Object.keys(settings.retired ?? {}))
-    if (steps.includes(id)) report(['retired', id], 'is still a step', 'remove the step or this line');
-  for (const [page, ids] of Object.entries(settings.included)) {
-    expect('page', ['included', page], page);
-    for (const [index, id] of ids.entries()) once(['included', page, index], id);
-  }
   for (const [former, digest] of Object.entries(settings.equivalent ?? {}))
     if (!book.steps.some(step => step.digest === digest))
       report(

@@ -32,6 +32,7 @@ export interface Sources {
 }
 
 export const ONLY_IN_LAB = "this drill can't be done on a real machine";
+const NOTHING_TO_UNDO = 'it undoes steps that never ran here';
 const VERSION = 'KFS_VERSION_';
 const WITHOUT_EXAMPLES = 'you have removed the examples';
 const REBUILT = 'this cluster comes from a backup';
@@ -74,6 +75,7 @@ export class Cells {
 
   /** Why the step is left out everywhere; undefined if it isn't. */
   skipped(step: Step): string | undefined {
+    if (step.undoes?.every(id => !this.#sources.history.hasRun(id))) return NOTHING_TO_UNDO;
     return this.barred(step) ?? (step.asked ? ONLY_ASKED : undefined);
   }
 

@@ -42,6 +42,7 @@ export class History {
   #entries = new CellMap<Entry[]>();
   #runs = new Map<string, RunRecord>();
   #open = new Set<RunRecord>();
+  #begun = new Set<string>();
   #machines = new Map<string, { identity: string; bootId: string }>();
   #lastReinstallation = 0;
 
@@ -68,6 +69,11 @@ export class History {
       ({ run }) => run?.finished && isGood(run.finished.outcome),
     );
     return first?.run?.finished?.seq;
+  }
+
+  /** On any machine, and with any outcome. */
+  hasRun(step: string): boolean {
+    return this.#begun.has(step);
   }
 
   machine(name: string): { identity: string; bootId: string } | undefined {
@@ -114,6 +120,7 @@ export class History {
     const run: RunRecord = { started, identities: new Set([started.identity]), hands: [] };
     this.#runs.set(started.run, run);
     this.#open.add(run);
+    this.#begun.add(started.step);
     this.#push(started.step, started.subject, { run });
   }
 

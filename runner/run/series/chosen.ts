@@ -3,7 +3,6 @@
 import { KfsError } from '../../../base/errors.ts';
 import type { Manifest, Step } from '../../book/manifest.ts';
 import { isNamed } from '../../book/named.ts';
-import { refuseRetired } from '../../book/retired.ts';
 import { routeNamed } from '../../book/routes.ts';
 import type { Selection } from '../runner.ts';
 
@@ -35,7 +34,6 @@ function spanOf(manifest: Manifest, name: string): Span {
   const { steps, parts } = manifest;
   const at = steps.findIndex(({ id }) => id === name);
   if (at >= 0) return { first: at, next: at + 1 };
-  refuseRetired(manifest, name);
   const pages = manifest.chapters.flatMap(({ slug: chapter, part, pages }) =>
     pages.map(({ slug }) => ({ slug, chapter, part })),
   );

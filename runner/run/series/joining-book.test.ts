@@ -85,8 +85,8 @@ const proven = ({ core }: Simulation): string[] =>
     .cells()
     .all()
     .flatMap(cell => {
-      const { drill, lesson, migrates, byHand } = core.step(cell.step);
-      return cell.status !== 'done' || drill || lesson || migrates || byHand ? [] : [keyOf(cell)];
+      const { drill, lesson, byHand } = core.step(cell.step);
+      return cell.status !== 'done' || drill || lesson || byHand ? [] : [keyOf(cell)];
     });
 
 const scaleOut = manifest.chapters.find(({ slug }) => slug === 'many-machines/scale-out')!.steps;
@@ -193,21 +193,4 @@ test('on real machines, the whole book runs without a drill', async () => {
     steps.filter(({ drill, reboots, installs }) => drill || (reboots && !installs)),
     [],
   );
-});
-
-test('a run of the stale steps undoes the short waits of an earlier edition, in their order', async () => {
-  const steps = manifest.steps
-    .filter(({ migrates }) => !migrates)
-    .map(step => (step.id === 'scale-spread' ? { ...step, digest: 'earlier' } : step));
-  const earlier = new Simulation({ ...manifest, steps }, three);
-  await earlier.run({ what: [] });
-  const cluster = earlier.under(three, manifest);
-  await cluster.run({ what: [], stale: true });
-  assert.deepEqual(cluster.refusals, []);
-  assert.deepEqual([...new Set(cluster.ran.map(cell => cell.split(' ')[0]))].slice(0, 4), [
-    'scale-defaults-control',
-    'scale-defaults-machines',
-    'scale-defaults-cluster',
-    'scale-spread',
-  ]);
 });

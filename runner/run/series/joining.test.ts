@@ -234,8 +234,7 @@ for (const off of ['n1', 'n2', 'n4'])
         at.history.add(1e6 + seq, 'run' in event ? { ...event, run: `now-${event.run}` } : event);
     }
     assert.deepEqual(left([off]), []);
-    for (const step of ['storage-driver-unit', 'storage-older-volumes'])
-      assert.equal(at.cells().cell({ step, subject: 'n5' })?.status, 'done', step);
+    assert.equal(at.cells().cell({ step: 'storage-driver-unit', subject: 'n5' })?.status, 'done');
   });
 
 test('what was stale before the machine came stays stale, unless the machine needs it', () => {
@@ -264,6 +263,5 @@ test('a machine that joins a cluster after its drills is not made to fail', () =
   assert.deepEqual(told(cells.filter(({ step }) => events.has(step))), [
     'os-reboot n4',
     'node-token-again n4',
-    'storage-older-volumes n4',
   ]);
 });

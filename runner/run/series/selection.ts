@@ -73,7 +73,7 @@ function wanted(selection: Selection, step: Step, subject: string): boolean {
   return selection.cells?.some(isMeant) ?? true;
 }
 
-/** The stale cells, and the steps that a newer edition has put above them. Never the steps of another machine. */
+/** The stale cells, and the steps that the book has since put above them. Never the steps of another machine. */
 function staleAndNew(book: Book, cells: Cells): Set<string> {
   const stale = cells.all().filter(({ status }) => status === 'stale');
   const added = stale.flatMap(({ step, subject }) =>
@@ -81,16 +81,7 @@ function staleAndNew(book: Book, cells: Cells): Set<string> {
       .unproven(book.step(step)!, subject)
       .filter(need => [subject, 'workstation'].includes(need.subject) && cells.cell(need)?.status === 'todo'),
   );
-  const { steps } = book.manifest;
-  const isAboveStale = (step: Step) =>
-    stale.some(cell => {
-      const other = book.step(cell.step)!;
-      return other.chapter === step.chapter && steps.indexOf(other) > steps.indexOf(step);
-    });
-  const migrations = cells.all().filter(({ step, status }) => {
-    return status === 'todo' && book.step(step)!.migrates && isAboveStale(book.step(step)!);
-  });
-  return new Set([...stale, ...added, ...migrations].map(keyOf));
+  return new Set([...stale, ...added].map(keyOf));
 }
 
 /**

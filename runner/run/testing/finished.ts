@@ -16,7 +16,7 @@ export function everythingDone(
   const inputs = inputsOf({ plan, rules: CLUSTER_RULES }, statePaths('/nowhere'));
   const events = book.cells().flatMap(({ step: id, subject }, at): JournalEvent[] => {
     const step = book.step(id)!;
-    if (id === book.manifest.hooks.examples || step.asked || step.unless) return [];
+    if (id === book.manifest.hooks.examples || step.asked || step.undoes || step.unless) return [];
     const identity = subject === 'workstation' ? subject : (seen[subject] ?? `plan:${subject}`);
     const run = `run-${at}`;
     const { kind, digest } = step;

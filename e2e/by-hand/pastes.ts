@@ -12,7 +12,9 @@ export interface Paste {
 
 /** Of several ways, the reader takes the first that was run by us. */
 export function pastesOf(steps: Step[], plan: Plan): Paste[] {
-  const usual = steps.filter(step => !step.asked && !step.unless && !(step.either && step.notRun));
+  const usual = steps.filter(
+    step => !step.asked && !step.undoes && !step.unless && !(step.either && step.notRun),
+  );
   return usual
     .filter(step => !step.either || usual.find(({ either }) => either === step.either) === step)
     .flatMap(step => subjectsOfStep(step, plan).map(subject => ({ step, subject })));

@@ -1,11 +1,18 @@
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
+import { compileChapter } from './chapter.ts';
 import { compileBook } from './compile.ts';
-import { formatFinding } from './finding.ts';
+import { type Finding, formatFinding } from './finding.ts';
 import { lintBook } from './lint.ts';
+import type { Linted } from './rules/linter.ts';
+import { unlessPassed } from './rules/passed.ts';
+import { stepTexts } from './rules/rule.ts';
 import { bookFolder, fence, step } from './testing/books.ts';
 
 const options = { variables: [{ name: 'KFS_CLUSTER' }], shellcheck: '/nowhere/shellcheck' };
+const known = { ids: [], file: import.meta.filename };
 
 test('a sound book has no findings', async context => {
   const dir = bookFolder(context, {
@@ -56,7 +63,7 @@ test('every rule is asked, and findings come in the order of the pages', async c
   const dir = bookFolder(context, {
     'one/a.mdx': `# Title\r\n\n[x](/nowhere/)\n\n${step('go', text)}\n${fence('show="go" on="nowhere"', '')}\n${step('plug', 'x', 'on="first" hands="1m"')}`,
   });
-  const { findings } = await lintBook(dir, options);
+  const { findings } = await lintBook(dir, { ...options, known });
   assert.deepEqual(
     findings.map(({ rule, place }) => `${place.file}:${place.line} ${rule}`),
     [
@@ -83,4 +90,40 @@ test('every rule is asked, and findings come in the order of the pages', async c
     formatFinding(findings[6]!),
     'one/a.mdx:7:1: `exit` in a step; it would close the shell of a reader who pastes; let a command fail instead, or use a subshell ( … ) [exit-or-set]',
   );
+});
+
+test("our own conventions don't bother somebody else's book", async context => {
+  const text = 'echo 1 >/etc/x\n/usr/local/bin/deploy\nsudo systemctl restart nginx';
+  const lesson = fence('event="tidy" on="all" optional="lesson"', 'kubectl delete namespace demo');
+  const dir = bookFolder(context, { 'a.mdx': `---\ntitle: A\n---\n\n${step('go', text)}\n${lesson}` });
+  const rules = async (more = {}) =>
+    (await lintBook(dir, { ...options, ...more })).findings.map(({ rule }) => rule);
+  assert.deepEqual(await rules(), []);
+  assert.deepEqual(await rules({ known }), ['frontmatter', 'file-form', 'black-box', 'own-namespace']);
+});
+
+test('a text that has passed the linters is spared them, until it or one of them changes', async context => {
+  const dir = bookFolder(context, {});
+  const program = join(dir, 'linter');
+  const linted = async (version: string, texts: string[], result: Linted = { findings: [] }) => {
+    writeFileSync(program, `#!/bin/sh\necho ${version}`, { mode: 0o755 });
+    const page = texts.map((text, index) => fence(`show="s${index}" on="all"`, text)).join('');
+    let given: string[] = [];
+    await unlessPassed(
+      join(dir, 'cache'),
+      [program],
+      stepTexts([compileChapter(page, 'a.mdx')]),
+      async some => {
+        given = some.map(({ text }) => text.trim());
+        return [result];
+      },
+    );
+    return given;
+  };
+  assert.deepEqual(await linted('1', ['a'], { findings: [], notice: 'missing' }), ['a']);
+  assert.deepEqual(await linted('1', ['a']), ['a']);
+  assert.deepEqual(await linted('1', ['a', 'b'], { findings: [{} as Finding] }), ['b']);
+  assert.deepEqual(await linted('1', ['a', 'b']), ['b']);
+  assert.deepEqual(await linted('1', ['a', 'b']), []);
+  assert.deepEqual(await linted('2', ['a', 'b']), ['a', 'b']);
 });

@@ -6,6 +6,7 @@
 import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join, sep } from 'node:path';
+import type { CompiledChapter } from './chapter.ts';
 import { type CompiledBook, readBook } from './compile.ts';
 import { type Finding, sortFindings } from './finding.ts';
 import { type GlossaryTerm, readGlossary, termId } from './glossary.ts';
@@ -23,10 +24,11 @@ import { headings } from './rules/headings.ts';
 import { type KnownSteps, knownStepFindings } from './rules/known-steps.ts';
 import { links, type Site } from './rules/links.ts';
 import { oneForm } from './rules/one-form.ts';
+import { unlessPassed } from './rules/passed.ts';
 import { pythonPrograms } from './rules/python-programs.ts';
-import { harmFindings } from './rules/read-only.ts';
+import { changesInShow, foreignNamespaces } from './rules/read-only.ts';
 import { referenceFindings } from './rules/references.ts';
-import { stepTexts, type TextRule } from './rules/rule.ts';
+import { type StepText, stepTexts, type TextRule } from './rules/rule.ts';
 import { secrets } from './rules/secrets.ts';
 import { shellPrograms } from './rules/shell-programs.ts';
 import { tabs } from './rules/tabs.ts';
@@ -40,7 +42,7 @@ export type { KnownVariable } from './rules/variables.ts';
 export interface LintOptions {
   /** What a plan defines. */
   variables: readonly KnownVariable[];
-  /** Only for the book that belongs to this runner. */
+  /** Only for the book that belongs to this runner. It also has to keep our own conventions, and has a cache. */
   known?: KnownSteps | undefined;
   /** Program to use for shellcheck. */
   shellcheck?: string;
@@ -58,6 +60,7 @@ export interface LintResult {
 
 export async function lintBook(dir: string, options: LintOptions): Promise<LintResult> {
   const book = await readBook(dir);
+  const isOurs = options.known !== undefined;
   const all = [...book.chapters, ...book.pages];
   const texts = stepTexts(all);
   const textRules: TextRule[] = [
@@ -66,8 +69,7 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
     exitOrSet,
     earlyEnd,
     variables(options.variables),
-    oneForm,
-    blackBox(all),
+    ...(isOurs ? [oneForm, blackBox(all)] : []),
     secrets,
     hands,
   ];
@@ -75,11 +77,17 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
   const chapterRules = [
     crlf,
     headings,
-    frontmatter,
+    (chapter: CompiledChapter) => frontmatter(chapter, isOurs),
     links(await readSite(dir, book, glossary)),
     terms(glossary),
   ];
-  const linted = await Promise.all([shellPrograms(texts, options.shellcheck), pythonPrograms(texts)]);
+  const { shellcheck = 'shellcheck' } = options;
+  const lint = (texts: readonly StepText[]) =>
+    Promise.all([shellPrograms(texts, shellcheck), pythonPrograms(texts)]);
+  const cache = join(dir, 'node_modules', '.cache', 'kfs-lint');
+  const linted = await (isOurs
+    ? unlessPassed(cache, ['bash', shellcheck, 'pyflakes3'], texts, lint)
+    : lint(texts));
   return {
     findings: sortFindings([
       ...book.findings,
@@ -93,7 +101,8 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
       ...linted.flatMap(({ findings }) => findings),
       ...turnFindings(book.manifest),
       ...drillFindings(book.manifest),
-      ...harmFindings(book.manifest),
+      ...book.manifest.steps.flatMap(changesInShow),
+      ...(isOurs ? book.manifest.steps.flatMap(foreignNamespaces) : []),
       ...referenceFindings(book.outline, book.manifest),
       ...(options.known && book.findings.length === 0 ? knownStepFindings(options.known, book.manifest) : []),
     ]),

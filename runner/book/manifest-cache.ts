@@ -16,7 +16,7 @@ function digestOf(folder: string, patterns: string[]): string {
 const CHECKOUT = join(import.meta.dirname, '..', '..');
 
 /** Read once, because a running process keeps the compiler that it has loaded. */
-const COMPILER = digestOf(CHECKOUT, ['package.json', '{base,runner/book}/**/!(*.test).ts']);
+export const COMPILER = digestOf(CHECKOUT, ['package.json', '{base,runner/book}/**/!(*.test).ts']);
 
 /**
  * Only the checkout's own book has a cache: one that came with another book could hold steps that no page shows. A cache

@@ -188,10 +188,12 @@ function firstDue(pki: string): string {
   return dates.sort()[0] ?? '';
 }
 
-/** A step with `asked` or `unless` isn't part of every run, so it counts only once it has run. */
+/** A step with `asked`, `unless`, or `undoes` isn't part of every run, so it counts only once it has run. */
 export function isWhole(runner: Pick<ClusterRunner, 'manifest' | 'cells'>, step: string): boolean {
   const { steps } = runner.manifest();
-  const optional = new Set(steps.flatMap(({ id, asked, unless }) => (asked || unless ? [id] : [])));
+  const optional = new Set(
+    steps.flatMap(({ id, asked, unless, undoes }) => (asked || unless || undoes ? [id] : [])),
+  );
   const cells = runner.cells().filter(cell => !optional.has(cell.step) || cell.run !== undefined);
   const next = cells.findLastIndex(cell => cell.step === step) + 1;
   return (

@@ -2,7 +2,7 @@
 import type { CompiledChapter } from '../chapter.ts';
 import type { Finding } from '../finding.ts';
 
-export function frontmatter({ parsed, page }: CompiledChapter): Finding[] {
+export function frontmatter({ parsed, page }: CompiledChapter, needsDescription = true): Finding[] {
   if (parsed.findings.some(({ rule }) => rule === 'frontmatter')) return []; // it could not be read
   const place = { file: parsed.file, line: 1, column: 1 };
   const { title, description } = parsed.front;
@@ -15,7 +15,7 @@ export function frontmatter({ parsed, page }: CompiledChapter): Finding[] {
   });
   if (typeof title !== 'string' || title === '') return [missing('title', 'the page would have none')];
   const findings: Finding[] = [];
-  if (typeof description !== 'string' || description === '')
+  if (needsDescription && (typeof description !== 'string' || description === ''))
     findings.push(missing('description', 'search results and the outline show it'));
   if (page.title !== title)
     findings.push({

@@ -1,14 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileChapter } from '../chapter.ts';
-import type { Manifest } from '../manifest.ts';
-import { harmFindings } from './read-only.ts';
+import { changesInShow, foreignNamespaces } from './read-only.ts';
 
 const compiled = (fence: string, text: string) =>
   compileChapter(`\`\`\`sh ${fence} on="workstation"\n${text}\n\`\`\`\n`, 'content/docs/part/page.mdx');
 
 const rulesOf = (fence: string, text: string) =>
-  harmFindings({ steps: compiled(fence, text).steps } as Manifest).map(({ rule }) => rule);
+  compiled(fence, text)
+    .steps.flatMap(step => [...changesInShow(step), ...foreignNamespaces(step)])
+    .map(({ rule }) => rule);
 
 test('a read-only step may look, and may not delete, restart, or push', () => {
   for (const text of [

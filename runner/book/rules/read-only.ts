@@ -5,7 +5,7 @@
  * Rule `own-namespace`: outside the lab, a lesson or a drill deletes only namespaces that can't be the reader's.
  */
 import type { Finding } from '../finding.ts';
-import type { Manifest, Step } from '../manifest.ts';
+import type { Step } from '../manifest.ts';
 
 const CHANGES = [
   /\b(kubectl|here)( --\S+)* (annotate|apply|cordon|create|debug|delete|drain|expose|label|patch|replace|rollout (restart|undo)|run|scale|set|taint)\b/,
@@ -23,7 +23,7 @@ const CHANGES = [
 const linesOf = ({ text, place }: Step) =>
   text.split('\n').map((line, index) => ({ line, place: { ...place, line: place.line + 1 + index } }));
 
-function changesInShow(step: Step): Finding[] {
+export function changesInShow(step: Step): Finding[] {
   const found = linesOf(step).find(
     ({ line }) => !line.includes('--dry-run') && CHANGES.some(change => change.test(line)),
   );
@@ -39,7 +39,7 @@ function changesInShow(step: Step): Finding[] {
   ];
 }
 
-const foreignNamespaces = (step: Step): Finding[] =>
+export const foreignNamespaces = (step: Step): Finding[] =>
   linesOf(step).flatMap(({ line, place }) => {
     const name = /\bdelete (?:--\S+ )*(?:namespaces?|ns)[ /](\S+)/.exec(line)?.[1];
     if (!(step.lesson || step.drill) || step.labOnly || name === undefined || name.startsWith('kfs-'))
@@ -52,6 +52,3 @@ const foreignNamespaces = (step: Step): Finding[] =>
       mend: 'give it a name that begins with `kfs-`',
     };
   });
-
-export const harmFindings = ({ steps }: Manifest): Finding[] =>
-  steps.flatMap(step => [...changesInShow(step), ...foreignNamespaces(step)]);

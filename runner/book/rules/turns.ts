@@ -7,7 +7,9 @@ export function turnFindings({ steps, health }: Manifest): Finding[] {
   const shared = health.flatMap(({ services }) => services);
   const restarted = steps.flatMap(({ restarts = [] }) => restarts);
   return [
-    ...steps.flatMap(step => [...undeclared(step), ...outsideTurn(step, shared), ...brokenTurn(step, steps)]),
+    // Without health tests, no restart needs a turn.
+    ...(health.length > 0 ? steps.flatMap(undeclared) : []),
+    ...steps.flatMap(step => [...outsideTurn(step, shared), ...brokenTurn(step, steps)]),
     ...health
       .filter(({ services }) => services.length === 0 || !services.every(name => restarted.includes(name)))
       .map(({ place }) => ({

@@ -1,0 +1,33 @@
+/** shellcheck takes most of lint's time, so the texts that have passed the linters are remembered. */
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { replaceFile } from '../../../base/replace-file.ts';
+import { COMPILER } from '../manifest-cache.ts';
+import type { Linted } from './linter.ts';
+import type { StepText } from './rule.ts';
+
+/**
+ * Gives `lint` only the texts that `file` doesn't list for these versions of the `programs`. Only a run without findings
+ * and notices is remembered. A file that can't be read or written only costs time.
+ */
+export async function unlessPassed(
+  file: string,
+  programs: string[],
+  texts: readonly StepText[],
+  lint: (texts: readonly StepText[]) => Promise<Linted[]>,
+): Promise<Linted[]> {
+  const { execa } = await import('execa');
+  const asked = await Promise.all(programs.map(name => execa(name, ['--version'], { reject: false })));
+  const linters = createHash('sha256').update(COMPILER + asked.map(({ stdout }) => stdout).join('\0'));
+  const keys = texts.map(({ text }) => linters.copy().update(`\0${text}`).digest('hex'));
+  let passed = new Set<string>();
+  try {
+    passed = new Set(readFileSync(file, 'utf8').split('\n'));
+  } catch {}
+  const linted = await lint(texts.filter((_, index) => !passed.has(keys[index]!)));
+  try {
+    if (linted.every(({ findings, notice }) => findings.length === 0 && !notice))
+      replaceFile(file, keys.join('\n'));
+  } catch {}
+  return linted;
+}

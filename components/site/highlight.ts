@@ -2,6 +2,7 @@
  * Syntax colors. Shell text is colored in layers: first as a whole, then each file or program inside it in its own
  * language. What the step's shell expands in a here-document keeps the shell's colors.
  */
+import { hash } from 'node:crypto';
 import {
   ExpressiveCodeBlock,
   type ExpressiveCodeHookContext,
@@ -11,7 +12,9 @@ import {
 } from '@astrojs/starlight/expressive-code';
 import { embeddedIn, type Language, received, type Traced } from '../../runner/book/shell/embedded.ts';
 import { containerCommandsIn } from '../../runner/book/shell/inner-programs.ts';
+import { codeThemes } from './code-theme.ts';
 import { grammars } from './grammars.ts';
+import { rememberIn } from './remembered.ts';
 
 /** Under the shell's usual names, Expressive Code takes `<<EOF … >` for a placeholder and hides it from Shiki. */
 const SHELL = 'shell-text';
@@ -23,13 +26,31 @@ export const highlight: ExpressiveCodePlugin = {
   hooks: {
     async performSyntaxAnalysis(context) {
       const { codeBlock } = context;
-      if (codeBlock.language !== 'sh') return shiki.hooks?.performSyntaxAnalysis?.(context);
+      if (codeBlock.language !== 'sh') return color(context);
       const canvas: Canvas = context.styleVariants.map(() => []);
       for (const layer of layersOf(codeBlock.code)) await paint(canvas, layer, context);
       annotate(codeBlock, canvas);
     },
   },
 };
+
+const remember = rememberIn(process.env.KFS_SITE_COLORS);
+/** Shiki's version is no part of it, because installing the packages deletes the file. */
+const SETTINGS = hash('sha256', JSON.stringify([codeThemes, grammars]));
+
+/** Shiki is the slowest part of a build, so it sees each text only once. */
+async function color(context: ExpressiveCodeHookContext): Promise<void> {
+  const { code, language } = context.codeBlock;
+  // Shiki would change the text of `ansi`, and a new block would drop a blank first line.
+  if (language === 'ansi' || code.startsWith('\n')) return shiki.hooks?.performSyntaxAnalysis?.(context);
+  const lines = await remember([SETTINGS, language, code], async () => {
+    const codeBlock = new ExpressiveCodeBlock({ code, language });
+    await shiki.hooks?.performSyntaxAnalysis?.({ ...context, codeBlock });
+    return codeBlock.getLines().map(line => line.getAnnotations().map(style => ({ ...style })));
+  });
+  for (const [at, line] of context.codeBlock.getLines().entries())
+    for (const style of lines[at] ?? []) line.addAnnotation(new InlineStyleAnnotation(style));
+}
 
 type Layer = Traced & { language: Language };
 
@@ -45,7 +66,7 @@ const layersOf = (text: string): Layer[] => [
 async function paint(canvas: Canvas, layer: Layer, context: ExpressiveCodeHookContext): Promise<void> {
   const language = layer.language === 'sh' || layer.language === 'bash' ? SHELL : layer.language;
   const codeBlock = new ExpressiveCodeBlock({ code: layer.text, language });
-  await shiki.hooks?.performSyntaxAnalysis?.({ ...context, codeBlock });
+  await color({ ...context, codeBlock });
   let start = 0;
   for (const line of codeBlock.getLines()) {
     // A block drops blank lines at its beginning, and spaces at the end of each line.

@@ -74,6 +74,7 @@ async function runAstro(
       KFS_SITE_BASE: base,
       KFS_SITE_OUT: out,
       KFS_SITE_CACHE: cache,
+      KFS_SITE_COLORS: join(CACHE, 'colors'),
       KFS_SITE_DOWNLOADS: JSON.stringify(downloads ?? {}),
       KFS_SITE_ADDRESS: site,
       KFS_SITE_REPOSITORY: repository,

@@ -13,8 +13,10 @@ import { searchIndex } from './components/build/search-index.ts';
 import { printRoute } from './components/print/route.ts';
 import { bookImports } from './components/site/book-imports.ts';
 import { bookModule } from './components/site/book-module.ts';
+import { clusterPages } from './components/site/cluster-pages.ts';
 import { commandsFor } from './components/site/commands.ts';
 import { coverOf } from './components/site/cover.ts';
+import { defaultFiles } from './components/site/default-files.ts';
 import { glossaryOf } from './components/site/glossary.ts';
 import { inlineCode } from './components/site/inline-code.ts';
 import { loopbackPorts } from './components/site/loopback.ts';
@@ -38,6 +40,7 @@ import { requirementsOf } from './runner/publish/release/requirements.ts';
 const site = siteSettings();
 const read = await readBook(site.book);
 const outline = { ...shownOutline(read), ...(site.address && { site: site.address }) };
+const isCluster = read.outline.settings.cluster;
 const glossary = glossaryOf(site);
 const shown = {
   outline,
@@ -70,6 +73,7 @@ const override = name => `./components/overrides/${name}.astro`;
 
 export default defineConfig({
   srcDir: '.',
+  publicDir: join(site.book, 'public'),
   outDir: site.out,
   cacheDir: site.cache,
   base: site.base,
@@ -88,11 +92,15 @@ export default defineConfig({
   integrations: [
     bookSteps({ book: site.book }),
     ...(hasPage('index.mdx') || hasPage('index.md') ? [] : [startPage()]),
+    ...(isCluster ? [clusterPages()] : []),
+    defaultFiles(site.root, isCluster),
     ...(site.print ? [printRoute()] : []),
     notFoundPage(),
     starlight({
       title: outline.title,
-      description: 'From bare machines to a Kubernetes cluster in which you understand every file.',
+      ...(isCluster && {
+        description: 'From bare machines to a Kubernetes cluster in which you understand every file.',
+      }),
       favicon: '/favicon.svg',
       // `searchIndex` writes the index instead.
       pagefind: false,
@@ -121,6 +129,8 @@ export default defineConfig({
     searchIndex(glossary),
   ],
   vite: {
+    // As a constant, it keeps the cluster's code out of other books' scripts.
+    define: { 'import.meta.env.KFS_CLUSTER': JSON.stringify(isCluster) },
     plugins: [bookModule(shown), bookImports(site)],
     build: {
       rolldownOptions: {

@@ -2,6 +2,8 @@
 # A chapter whose file doesn't exist is shown in the outline as not written yet, and nowhere else.
 # `ends` says what holds when the chapter is done; the outline page shows it.
 title: Kubernetes From Scratch
+# The site has the pages Cluster, Machine, Plan, and Certificates.
+cluster: true
 # Where the book is published, for the clone command and the edit links. Without it, the site offers an archive.
 # repository: https://HOST/OWNER/NAME
 # The address of the published site. Most services show the picture of a shared link only if it's set.

@@ -18,13 +18,15 @@ import { mounted } from './ui.tsx';
 
 /** Views that fill an empty element. Each is fetched only by the pages that have its element. */
 const VIEWS: Record<string, () => Promise<{ default: FunctionComponent }>> = {
-  'kfs-certificates': () => import('./certificates.tsx'),
   'kfs-matrix': () => import('./matrix.tsx'),
-  'kfs-newcomers': () => import('./newcomers.tsx'),
   'kfs-overview': () => import('./overview.tsx'),
-  'kfs-plan': () => import('./plan.tsx'),
   'kfs-replay': () => import('./replay.tsx'),
-  'kfs-stuck': () => import('./stuck.tsx'),
+  ...(import.meta.env.KFS_CLUSTER && {
+    'kfs-certificates': () => import('./certificates.tsx'),
+    'kfs-newcomers': () => import('./newcomers.tsx'),
+    'kfs-plan': () => import('./plan.tsx'),
+    'kfs-stuck': () => import('./stuck.tsx'),
+  }),
 };
 
 const all = (selector: string) => document.querySelectorAll<HTMLElement>(selector);

@@ -39,10 +39,14 @@ export function Connection({ isNarrow = false }) {
   );
 }
 
+const PAGES = import.meta.env.KFS_CLUSTER
+  ? ['Cluster', 'Machine', 'Progress', 'Plan', 'Certificates']
+  : ['Progress'];
+
 /** On a narrow screen, the header has no room for the connection, so it's here. */
 export const Pages = () => (
-  <nav class="kfs-pages" aria-label="Your cluster">
-    {['Cluster', 'Machine', 'Progress', 'Plan', 'Certificates'].map(name => (
+  <nav class="kfs-pages" aria-label={import.meta.env.KFS_CLUSTER ? 'Your cluster' : 'Your runner'}>
+    {PAGES.map(name => (
       <a
         href={`/${name.toLowerCase()}/`}
         aria-current={location.pathname === `/${name.toLowerCase()}/` ? 'page' : undefined}

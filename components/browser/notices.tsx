@@ -8,6 +8,8 @@ import { isPageOld, isPlanBroken, type State } from './state.ts';
 import { storedToken } from './token.ts';
 import { Button, useAnnounced, withCode } from './ui.tsx';
 
+const START = import.meta.env.KFS_CLUSTER ? 'npm start' : 'kfs start --book .';
+
 const newestToken = signal(storedToken());
 addEventListener('storage', () => {
   newestToken.value = storedToken();
@@ -21,7 +23,7 @@ function noticeOf(state: State, token: string): [label: string, words: string, r
     return (newestToken.value ?? token) === token
       ? [
           runner,
-          `${runner}, and your progress is safe. Open the URL that it printed last, or type \`npm start\` to see that URL again.`,
+          `${runner}, and your progress is safe. Open the URL that it printed last, or type \`${START}\` to see that URL again.`,
         ]
       : [runner, `${runner}, and another tab has its new URL. Reload this page to connect.`, true];
   if (planProblem)
@@ -40,7 +42,7 @@ export function Notices({ token }: { token: string }) {
   const { lab, link } = store.value;
   const [label, words = '', reload] = noticeOf(store.value, token) ?? [];
   useAnnounced(words);
-  useAnnounced(lab ? labWords(lab) : '');
+  useAnnounced(import.meta.env.KFS_CLUSTER && lab ? labWords(lab) : '');
   return (
     <>
       {label && (
@@ -53,7 +55,7 @@ export function Notices({ token }: { token: string }) {
           )}
         </section>
       )}
-      {lab && <Lab key={lab.state} lab={lab} />}
+      {import.meta.env.KFS_CLUSTER && lab && <Lab key={lab.state} lab={lab} />}
     </>
   );
 }

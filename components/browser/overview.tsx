@@ -14,7 +14,7 @@ import { isActive, seriesWords } from './series-view.ts';
 import { endOf, hasBegun, hrefOf, standing, standingSentence } from './standing.ts';
 import { allCells, canRunSeries, stepHref } from './state.ts';
 import { Button, withCode } from './ui.tsx';
-import { STATUS_WORDS } from './words.ts';
+import { STATUS_WORDS, WHERE_MACHINES_ARE_NAMED } from './words.ts';
 
 export default function Overview() {
   const state = store.value;
@@ -134,7 +134,7 @@ function nextWords(now: Standing, hasPlan: boolean): string {
   if (!next) return `${endWords(now)}${unplanned}`;
   if (next.lacks)
     return `The route needs ${next.lacks} in your plan. To do without, write “${next.lacks}: none”.`;
-  if (!next.cell) return `The next step, ${next.step}, needs a plan. The Plan page helps you write one.`;
+  if (!next.cell) return `The next step, ${next.step}, runs on machines. ${WHERE_MACHINES_ARE_NAMED}`;
   const { subject, status } = next.cell;
   const state = status === 'todo' ? '' : ` (${STATUS_WORDS[status]})`;
   return `The next step is ${next.step} on ${subject}${state}.${unplanned}`;

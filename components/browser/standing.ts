@@ -15,11 +15,13 @@ export const standing = (state: State): Standing | null =>
 export const hrefOf = ({ page, step, opensPage }: NextStep): string =>
   `/${page}/${opensPage ? '' : `#step-${step}`}`;
 
+const END = import.meta.env.KFS_CLUSTER
+  ? { href: '/cluster/', title: 'See your cluster' }
+  : { href: '/', title: 'Back to the book' };
+
 /** Where the reader goes when no step is left. */
 export const endOf = ({ route }: Standing): { href: string; title: string } =>
-  route?.ending
-    ? { href: `/${route.ending.page}/#${route.ending.anchor}`, title: route.ending.title }
-    : { href: '/cluster/', title: 'See your cluster' };
+  route?.ending ? { href: `/${route.ending.page}/#${route.ending.anchor}`, title: route.ending.title } : END;
 
 export const hasBegun = ({ progress }: Standing): boolean =>
   progress.done + progress.failed + progress.running + progress.worn > 0;

@@ -4,7 +4,7 @@ import { isComplete } from '../../runner/events.ts';
 import { noSubjectWords } from '../../runner/progress.ts';
 import type { CellStatus, CellView, StepInfo } from '../../runner/protocol/messages.ts';
 import { cellsOf, isPlanBroken, type State } from './state.ts';
-import { ago, STATUS_WORDS } from './words.ts';
+import { ago, STATUS_WORDS, WHERE_MACHINES_ARE_NAMED } from './words.ts';
 
 /** The order in which states need the reader. */
 const URGENCY: CellStatus[] = [
@@ -56,9 +56,7 @@ function noticeOf(state: State, step: StepInfo | undefined, digest: string): str
   if (step.digest !== digest)
     return 'This step has changed in the book. Reload the page to see and run the new text.';
   if (cellsOf(state, step.id).length > 0) return '';
-  return state.plan
-    ? noSubjectWords(step)
-    : 'This step runs on the machines in your plan. Describe them on the Plan page first.';
+  return state.plan ? noSubjectWords(step) : `This step runs on machines. ${WHERE_MACHINES_ARE_NAMED}`;
 }
 
 function rowOf(cell: CellView, step: StepInfo, now: number) {

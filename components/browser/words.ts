@@ -42,3 +42,7 @@ export const STATUS_WORDS: Record<CellStatus, string> = {
   interrupted: 'interrupted',
   hands: 'waiting for you',
 };
+
+export const WHERE_MACHINES_ARE_NAMED = import.meta.env?.KFS_CLUSTER
+  ? 'Describe them on the Plan page first.'
+  : 'Name them under “hosts” in book.yaml first.';

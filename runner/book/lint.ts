@@ -116,7 +116,7 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
 async function readSite(dir: string, book: CompiledBook, glossary: GlossaryTerm[]): Promise<Site> {
   const programs = (await filesBelow(join(dir, 'pages')))
     .filter(path => path.endsWith('.astro'))
-    .map(path => path.replace(/(\/?index)?\.astro$/, ''));
+    .map(path => path.replace(/^_\w+\/|(\/?index)?\.astro$/g, ''));
   return {
     chapters: book.chapters,
     pages: book.pages,

@@ -81,7 +81,7 @@ function chaptersOf(
   }));
 }
 
-export const titleOfBook = ({ title }: Outline): string => title || 'Kubernetes From Scratch';
+export const titleOfBook = ({ title }: Outline): string => title || 'Runbook';
 
 /** Every page of every chapter, in reading order. */
 export const pagesOf = ({ parts }: Pick<Outline, 'parts'>): OutlinePage[] =>

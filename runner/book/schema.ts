@@ -48,6 +48,8 @@ const part = fields({
 
 const bookSchema = fields({
   title: text.default(''),
+  /** The site has the pages Cluster, Machine, Plan, and Certificates, with their recordings. */
+  cluster: z.boolean().default(false),
   repository: text
     .refine(repositoryOf, 'a public address: https://HOST/OWNER/NAME, with #BRANCH unless that is main')
     .optional(),

@@ -16,7 +16,7 @@ export function openBrowser(url: string, folder: string): void {
   const file = join(folder, 'open.html');
   replaceFile(
     file,
-    `<!doctype html><meta http-equiv="refresh" content="0;url=${url}"><title>Kubernetes From Scratch</title>\n`,
+    `<!doctype html><meta http-equiv="refresh" content="0;url=${url}"><title>kfs</title>\n`,
     0o600,
   );
   const opener = process.platform === 'darwin' ? 'open' : 'xdg-open';

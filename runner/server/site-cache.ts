@@ -62,7 +62,7 @@ export async function sourcesDigest({
 }: Pick<SiteSources, 'checkout' | 'book'>): Promise<string> {
   const hash = createHash('sha256');
   const content = [join(book, 'content'), book].find(path => existsSync(path)) ?? book;
-  for (const root of [...MAKERS.map(maker => join(checkout, maker)), content]) {
+  for (const root of [...MAKERS.map(maker => join(checkout, maker)), content, join(book, 'public')]) {
     for (const file of await filesOf(root)) {
       if (file.endsWith('.test.ts')) continue;
       hash.update(`\0${relative(root, file)}\0`).update(await readFile(file));

@@ -29,8 +29,10 @@ export function watchBookAndPlan(watched: Watched): () => void {
   const plan = new Pending(async () => planChanged(watched));
   mkdirSync(dirname(watched.planFile), { recursive: true, mode: 0o700 });
   const name = basename(watched.planFile);
+  // A bare folder of chapters may hold the state directory, `.kfs`, which changes with every run.
+  const onBook = (_event: string, file: string | null) => file?.startsWith('.') || book.soon();
   const watchers = [
-    ...(existsSync(watched.content) ? [watch(watched.content, { recursive: true }, () => book.soon())] : []),
+    ...(existsSync(watched.content) ? [watch(watched.content, { recursive: true }, onBook)] : []),
     // The folder, not the file: a file that is replaced is another one.
     watch(dirname(watched.planFile), (_event, file) => file === name && plan.soon()),
   ];

@@ -4,10 +4,10 @@ import { type Forward, forward, LOOPBACK } from '../../lab/forwards.ts';
 import { Lab } from '../../lab/lab.ts';
 import type { StatePaths } from '../../runner/state.ts';
 import { nthAddress } from '../plan/addresses.ts';
-import { siteNames } from '../plan/applications.ts';
 import { setInPlan } from '../plan/edit.ts';
 import { loadPlan } from '../plan/load.ts';
 import { ofLab, type Plan } from '../plan/plan.ts';
+import { siteNames } from '../plan/sites.ts';
 
 /** Resolves with `127.0.0.1:PORT`. */
 async function open(paths: StatePaths, wanted: Forward): Promise<string> {

@@ -10,8 +10,8 @@ import type { StatePaths } from '../../runner/state.ts';
 import { unshareProgram } from '../../software/builder/namespaces.ts';
 import { builtFile } from '../../software/built-file.ts';
 import { ROOT_FILE } from '../../software/component.ts';
+import { knownHost } from '../features/gitops.ts';
 import { setInPlan } from '../plan/edit.ts';
-import { knownHost } from '../plan/gitops.ts';
 import { loadPlan } from '../plan/load.ts';
 import { ofLab, type Plan } from '../plan/plan.ts';
 

@@ -3,8 +3,8 @@
  * written here. `init.ts` compares the list with the folder and makes what is missing.
  */
 import { nthAddress } from '../plan/addresses.ts';
-import { DOOR, siteNames } from '../plan/applications.ts';
 import type { Plan, PlannedMachine, Role } from '../plan/plan.ts';
+import { DOOR, siteNames } from '../plan/sites.ts';
 import { type Authority, type Certificate, type Copy, type Entry, PARTS, type Secret } from './entry.ts';
 
 //#region lifetimes

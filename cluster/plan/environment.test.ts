@@ -9,7 +9,7 @@ import { statePaths } from '../../runner/state.ts';
 import { environmentFor, renderEnv } from './environment.ts';
 import { parsePlan } from './load.ts';
 import { ONE, replaced, THREE } from './testing/plans.ts';
-import { knownVariables, VARIABLES } from './variables.ts';
+import { VARIABLES } from './variables.ts';
 
 const plan = parsePlan(THREE, 'cluster.yaml').plan ?? assert.fail('the test plan is wrong');
 const paths = statePaths('/state');
@@ -64,7 +64,7 @@ test('a step on the workstation for a machine sees both', () => {
   const env = environmentFor(plan, paths, 'n3', { ...options, on: 'workstation' });
   assert.equal(env.KFS_MACHINE, 'n3');
   assert.equal(env.KFS_SSH_CONFIG, '/state/ssh/config');
-  assert.deepEqual(new Set(Object.keys(env)), new Set([...knownVariables(), 'PATH']));
+  assert.deepEqual(new Set(Object.keys(env)), new Set([...VARIABLES.map(({ name }) => name), 'PATH']));
 });
 
 test('without a plan there is the workstation alone', () => {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { reservedBy, type Use } from './namespaces.ts';
+import type { Use } from './feature.ts';
+import { reservedBy } from './namespaces.ts';
 
 const USES: Use[] = ['site', 'gitops', 'person'];
 const permitted = (name: string, plan = {}) => USES.filter(use => !reservedBy(name, use, plan));

@@ -2,6 +2,7 @@
  * The plan as the rest of the program sees it, after `load.ts` has read, checked and completed it.
  * The zod schema in `schema.ts` is the source; this file names the parts others use.
  */
+import type { z } from 'zod';
 import type { Safeguard } from './safeguards.ts';
 
 export { ofLab, subjectsOf } from '../../runner/plan.ts';
@@ -40,7 +41,13 @@ export interface PlannedMachine {
   power: 'manual' | 'lab';
 }
 
-export interface Plan {
+/** Each module of `cluster/features/` adds the schema of its field. */
+// biome-ignore lint/suspicious/noEmptyInterface: only an interface can be extended by other modules
+export interface FeatureSchemas {}
+
+type FeatureFields = { [Field in keyof FeatureSchemas]?: z.output<FeatureSchemas[Field]> };
+
+export interface Plan extends FeatureFields {
   name: string;
   domain: string;
   network: {
@@ -68,21 +75,8 @@ export interface Plan {
     /** Extra ssh_config that is read first (the lab's way in). */
     config?: string;
   };
-  backup?: { target: string; hour: number; deletable?: boolean | undefined } | undefined;
-  alerts?: { server: string; email?: string | undefined; hour: number } | undefined;
   /** The fields that say `none`. */
   declined?: Safeguard[];
-  applications?:
-    | {
-        door: string;
-        addresses: string;
-        sites: { name: string; namespace: string }[];
-        public?: { domain: string; provider: string; server: string } | undefined;
-      }
-    | undefined;
-  gitops?: { repository: string; hostKey: string; branch: string; namespaces: string[] } | undefined;
-  metrics?: { days: number; gibibytes: number } | undefined;
-  operators?: 'cloudnative-pg'[] | undefined;
   /** In order; the first is the one that is brought up alone. */
   machines: PlannedMachine[];
 }

@@ -2,11 +2,11 @@
  * The form of `cluster.yaml`, written once: types, defaults, messages and the JSON Schema for editors come
  * from here. What a form cannot say (overlaps, doubles, sense) is in `sense.ts`.
  */
+
 import { z } from 'zod';
+import { FEATURES } from '../features/all.ts';
+import { dhcpFields } from '../features/dhcp.ts';
 import { PLAN_FORMAT } from '../migrations/plan.ts';
-import { alerts } from './alerts.ts';
-import { applications } from './applications.ts';
-import { backup } from './backup.ts';
 import {
   address,
   dataDisk,
@@ -18,22 +18,12 @@ import {
   mac,
   range,
   say,
-  span,
   user,
   version,
 } from './fields.ts';
-import { gitops } from './gitops.ts';
-import { metrics } from './metrics.ts';
-import { operators } from './operators.ts';
-import { CONSOLES, type Plan, ROLES } from './plan.ts';
+import { CONSOLES, type FeatureSchemas, type Plan, ROLES } from './plan.ts';
 import { NONE, SAFEGUARDS, type Safeguard } from './safeguards.ts';
 import { COMPONENTS, type Component, VERSIONS } from './versions.ts';
-
-const reservation = z.strictObject({
-  name: label.describe("The device's name on your network, a DNS label."),
-  mac: mac.describe("The MAC address of the device's network card."),
-  address: address.describe('The address that the device always gets.'),
-});
 
 const network = z
   .strictObject({
@@ -56,17 +46,7 @@ const network = z
     workstation: address.describe(
       "Your workstation's address in this network. The machines fetch software from it.",
     ),
-    devices: span
-      .optional()
-      .describe(
-        'Addresses for all other devices on your network, such as `192.168.1.100-192.168.1.199`. With this field, the cluster assigns addresses in place of your router, as the appendix about DHCP describes.',
-      ),
-    reservations: z
-      .array(reservation)
-      .optional()
-      .describe(
-        'Devices that always get the same address while the cluster assigns addresses: your workstation, and every other device with a static lease in your router.',
-      ),
+    ...dhcpFields,
   })
   .describe('Your existing network. It needs only a router that assigns static leases.');
 
@@ -183,6 +163,10 @@ const format = z
     `The format of this file, which kfs writes. Today's is ${PLAN_FORMAT}. A plan without the field has format 1, and still works.`,
   );
 
+const optional: object = Object.fromEntries(
+  FEATURES.flatMap(({ field, schema }) => (schema ? [[field, schema]] : [])),
+);
+
 const written = z
   .strictObject({
     format,
@@ -207,12 +191,7 @@ const written = z
     mirror,
     versions,
     ssh,
-    backup,
-    alerts,
-    applications,
-    operators,
-    metrics,
-    gitops,
+    ...(optional as Pick<FeatureSchemas, keyof FeatureSchemas>),
     machines: z
       .array(machine)
       .min(1, say('the plan has no machine', 'describe at least one (`kfs plan init` asks for the details)'))

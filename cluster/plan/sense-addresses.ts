@@ -1,5 +1,5 @@
 /** Addresses: what lies outside, what is used twice, who cannot be asked. */
-import { contains, formatRange, parseAddress, parseRange, parseSpan } from './addresses.ts';
+import { contains, formatRange, parseAddress, parseRange } from './addresses.ts';
 import { holders, type NamedAddress, rangesOf } from './holders.ts';
 import type { Draft, Finding, Rule } from './rule.ts';
 
@@ -95,26 +95,4 @@ const serversElsewhere: Rule = draft => {
   });
 };
 
-/** A device that gets a machine's address would cut it off. */
-const devicesApart: Rule = draft => {
-  const text = draft.network?.devices;
-  const [span, subnet] = [parseSpan(text), parseRange(draft.network?.subnet)];
-  if (!span || !subnet) return [];
-  const path = ['network', 'devices'];
-  if (span.first <= subnet.first || span.last >= subnet.last) {
-    const next = `choose addresses between the first and the last of ${formatRange(subnet)}`;
-    return [{ path, what: `the range for other devices, ${text}, isn't inside the subnet`, next }];
-  }
-  const taken = holders(draft).find(({ address }) => address >= span.first && address <= span.last);
-  if (!taken) return [];
-  const what = `the range for other devices, ${text}, contains the address of ${taken.words}`;
-  return [{ path, what, next: `give ${taken.words} an address outside the range, or change the range` }];
-};
-
-export const addressRules: Rule[] = [
-  outsideSubnet,
-  notForHosts,
-  addressTwice,
-  serversElsewhere,
-  devicesApart,
-];
+export const addressRules: Rule[] = [outsideSubnet, notForHosts, addressTwice, serversElsewhere];

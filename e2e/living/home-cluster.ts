@@ -1,8 +1,8 @@
 /** Slow: what people run at home, all on one cluster, which is upgraded and restored. With --full, it grows to three machines. */
 import { join } from 'node:path';
+import { METRICS_DEFAULTS } from '../../cluster/features/metrics.ts';
 import { discardRehearsal } from '../../cluster/in-lab/rehearsal.ts';
 import { setInPlan } from '../../cluster/plan/edit.ts';
-import { METRICS_DEFAULTS } from '../../cluster/plan/metrics.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { inBookLab } from '../book/book-lab.ts';

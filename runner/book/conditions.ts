@@ -4,6 +4,15 @@ import { EXAMPLES } from '../../cluster/plan/safeguards.ts';
 import type { Plan } from '../plan.ts';
 import type { Condition } from './manifest.ts';
 
+/** What to tell somebody who asks for a step whose `when` names a field that the plan lacks. */
+export interface FieldAdvice {
+  /** Follows "is for". */
+  cluster: string;
+  next: string;
+  /** An example of the plan's lines. */
+  lines: string;
+}
+
 interface Meaning {
   isMet(plan: Plan): boolean;
   /** Follows "needs". */

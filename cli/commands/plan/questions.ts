@@ -1,7 +1,8 @@
 /** The questions of `kfs plan init`, in the order of the file that it writes. What a flag said is not asked. */
 import { checkbox, confirm, input } from '@inquirer/prompts';
 import { KfsError } from '../../../base/errors.ts';
-import { alerts } from '../../../cluster/plan/alerts.ts';
+import { alerts } from '../../../cluster/features/alerts.ts';
+import { backup } from '../../../cluster/features/backup.ts';
 import {
   type Answers,
   defaultRoles,
@@ -11,7 +12,6 @@ import {
   ownSubnet,
   type WrittenMachine,
 } from '../../../cluster/plan/answers.ts';
-import { backup } from '../../../cluster/plan/backup.ts';
 import {
   address,
   dataDisk,

@@ -14,7 +14,7 @@ import {
 import { keyOf } from '../../../cluster/operate/undo/objects.ts';
 import { claimOf, requireTrash } from '../../../cluster/operate/undo/trash.ts';
 import type { VolumePlan } from '../../../cluster/operate/undo/volumes.ts';
-import { DOOR, siteNamespaces } from '../../../cluster/plan/applications.ts';
+import { DOOR, siteNamespaces } from '../../../cluster/plan/sites.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
 import { printResult } from '../../terminal/result.ts';
 import { table } from '../../terminal/table.ts';

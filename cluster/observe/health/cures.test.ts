@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { readBook } from '../../../runner/book/compile.ts';
 import { CHECKOUT } from '../../../runner/state.ts';
 import { STEPS } from '../../known-steps.ts';
+import { ALERT_KINDS } from './alert-kinds.ts';
 import { cureOfTest } from './cures.ts';
 import { PAGES } from './pages.ts';
 import { SUBJECTS } from './parts.ts';
@@ -14,7 +15,11 @@ test('every cure and every part leads to a page and a heading of the book', () =
     `${page.slug}/`,
     ...parsed.headings.map(({ anchor }) => `${page.slug}/#${anchor}`),
   ]);
-  const links = [...Object.values(PAGES), ...SUBJECTS.map(({ chapter }) => chapter)];
+  const links = [
+    ...Object.values(PAGES),
+    ...[...ALERT_KINDS.values()].map(({ page }) => page),
+    ...SUBJECTS.map(({ chapter }) => chapter),
+  ];
   assert.deepEqual(
     links.filter(({ path }) => !places.includes(path)),
     [],

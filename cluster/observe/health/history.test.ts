@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { METRICS_DEFAULTS } from '../../plan/metrics.ts';
+import { METRICS_DEFAULTS } from '../../features/metrics.ts';
 import { assess } from './assess.ts';
 import { wellCluster } from './testing/seen.ts';
 

@@ -1,5 +1,5 @@
 /** Links to the cluster's own site with graphs and logs. */
-import { METRICS_SITE } from '../../plan/metrics.ts';
+import { METRICS_SITE } from '../../features/metrics.ts';
 import type { Plan } from '../../plan/plan.ts';
 import type { MachineHealth, SiteLink } from './model.ts';
 

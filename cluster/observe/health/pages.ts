@@ -1,11 +1,6 @@
 /** Where the book deals with each kind of trouble. A test follows every link. */
+import { link } from './alert-kind.ts';
 import type { BookLink } from './model.ts';
-
-const WRONG = 'what-can-go-wrong';
-const link = (title: string, page: string, anchor = WRONG): BookLink => ({
-  title,
-  path: `${page}/#${anchor}`,
-});
 
 export const PAGES = {
   status: link('Check all services', 'one-machine/base-snapshots', 'check-all-services'),
@@ -14,8 +9,6 @@ export const PAGES = {
   replace: link('Replace a machine', 'living-with-it/parts', 'replace-a-machine'),
   joining: link('Zero-touch PXE installation', 'many-machines/zero-touch', 'if-the-machine-doesnt-join'),
   renew: link('Renewing certificates', 'living-with-it/renewal'),
-  door: link('Ingress and the Gateway API', 'living-with-it/applications-door'),
-  acme: link("Let's Encrypt certificates", 'living-with-it/public-certificates'),
   backup: { title: 'Back up the keys', path: 'one-machine/trust-backup/' },
   firewall: link('The firewall', 'one-machine/os-refusals', 'the-firewall'),
   etcd: link('Bootstrap etcd', 'one-machine/etcd'),
@@ -34,12 +27,5 @@ export const PAGES = {
   volumes: link('Monitor volume usage', 'one-machine/storage-volumes', 'monitor-volume-usage'),
   trash: link('A trash for volumes', 'one-machine/storage-trash'),
   address: link('A virtual IP for the API', 'many-machines/scale-out-address'),
-  backups: link('Nightly backups', 'living-with-it/backups-nightly'),
-  databases: link('Operators and CloudNativePG', 'living-with-it/operators'),
-  alerts: link('Alerts', 'living-with-it/alerts'),
-  metrics: link('Metrics and graphs', 'living-with-it/metrics'),
-  logs: link('Logs and queries', 'living-with-it/metrics-logs'),
-  gitops: link('Deploy with git push', 'living-with-it/gitops-changes'),
   suspended: link('Suspend Flux', 'living-with-it/gitops-changes', 'suspend-flux'),
-  smart: link('Alerts', 'living-with-it/alerts', 'test-disks-and-network-interfaces'),
 } satisfies Record<string, BookLink>;

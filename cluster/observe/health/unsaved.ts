@@ -1,10 +1,10 @@
 /** The reader's volumes, while the cluster takes no backups and the plan doesn't say `backup: none`. */
 
 import { count } from '../../../base/words.ts';
+import { BACKUPS_PAGE } from '../../features/backup.ts';
 import { STEPS } from '../../known-steps.ts';
 import type { Plan } from '../../plan/plan.ts';
 import type { Finding } from './model.ts';
-import { PAGES } from './pages.ts';
 import type { Seen } from './seen.ts';
 import type { Workstation } from './workstation.ts';
 
@@ -24,6 +24,6 @@ export function unsavedFaults({ plan, workstation, kubernetes }: Seen): Finding[
     ? 'Run `kfs run living-with-it/backups`.'
     : 'Add `backup.target` to your plan, and run `kfs run living-with-it/backups`. To do without, write `backup: none`.';
   return [
-    { text: `${count(own.length, 'PVC has', 'PVCs have')} no backup: ${example}`, next, cure: PAGES.backups },
+    { text: `${count(own.length, 'PVC has', 'PVCs have')} no backup: ${example}`, next, cure: BACKUPS_PAGE },
   ];
 }

@@ -1,7 +1,11 @@
 /** A second domain for the web sites, with a certificate from a public CA: the plan's field `applications.public`. */
+
 import { z } from 'zod';
-import { domainName, say } from './fields.ts';
-import type { Rule } from './rule.ts';
+import { link, patient } from '../observe/health/alert-kind.ts';
+import { type Feature, multicastName, variable } from '../plan/feature.ts';
+import { domainName, say } from '../plan/fields.ts';
+import type { Rule } from '../plan/rule.ts';
+import { publicSiteNames } from '../plan/sites.ts';
 
 export const LETS_ENCRYPT = 'https://acme-v02.api.letsencrypt.org/directory';
 
@@ -59,7 +63,7 @@ const PRIVATE = /\.(arpa|corp|example|home|internal|invalid|lan|local|localdomai
 /** From the book's text. */
 const EXAMPLES = /(^|\.)example\.(com|net|org)$/;
 
-export const publicDomainRule: Rule = ({ applications, domain: own }) => {
+const publicDomainRule: Rule = ({ applications, domain: own }) => {
   const { domain, server = LETS_ENCRYPT } = applications?.public ?? {};
   if (!domain) return [];
   const path = ['applications', 'public', 'domain'];
@@ -69,4 +73,42 @@ export const publicDomainRule: Rule = ({ applications, domain: own }) => {
   }
   if (!server.includes('.letsencrypt.org/') || !(PRIVATE.test(domain) || EXAMPLES.test(domain))) return [];
   return [{ path, what: `no public CA certifies ${domain}`, next: 'name a domain that you have registered' }];
+};
+
+export const publicCertificatesFeature: Feature = {
+  field: 'applications.public',
+  advice: {
+    cluster: 'a cluster with a public domain',
+    next: 'add `applications.public` to the plan, or run `kfs lab acme`',
+    lines: 'applications:\n  public: { domain: home.example.org, provider: cloudflare }\n',
+  },
+  rules: [publicDomainRule],
+  warnings: [plan => multicastName(plan.applications?.public?.server, 'applications', 'public', 'server')],
+  variables: [
+    variable(
+      'KFS_PUBLIC_DOMAIN',
+      "the domain of the sites' second names; empty without one",
+      plan => plan.applications?.public?.domain ?? '',
+      'sites',
+    ),
+    variable('KFS_PUBLIC_SITES', 'those names, a list', plan => publicSiteNames(plan).join(' '), 'sites'),
+    variable(
+      'KFS_ACME_PROVIDER',
+      "lego's code for the provider of that domain's DNS",
+      plan => plan.applications?.public?.provider ?? '',
+    ),
+    variable(
+      'KFS_ACME_SERVER',
+      "the URL of the public CA's ACME directory",
+      plan => plan.applications?.public?.server ?? '',
+    ),
+  ],
+  namespaces: [{ names: /^acme-system$/, owner: 'the cluster', permits: [] }],
+  alerts: {
+    acme: patient(
+      "The sites' public certificate is missing, or its renewal is overdue. Their private names still work.",
+      'kubectl logs --namespace=acme-system --selector=app=lego',
+      link("Let's Encrypt certificates", 'living-with-it/public-certificates'),
+    ),
+  },
 };

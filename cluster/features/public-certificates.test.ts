@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { publicSiteNames, siteNames } from './applications.ts';
-import { parsePlan } from './load.ts';
-import { LETS_ENCRYPT } from './public-domain.ts';
+import { parsePlan } from '../plan/load.ts';
+import { publicSiteNames, siteNames } from '../plan/sites.ts';
+import { LETS_ENCRYPT } from './public-certificates.ts';
 
 const planWith = (fields: object, namespace = 'home') => `
 name: home

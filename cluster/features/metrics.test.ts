@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { catalogue } from '../pki/catalogue.ts';
-import { parsePlan } from './load.ts';
-import { ONE } from './testing/plans.ts';
+import { parsePlan } from '../plan/load.ts';
+import { ONE } from '../plan/testing/plans.ts';
 
 const door = (sites: string) =>
   `applications: { door: 192.0.2.200, addresses: 192.0.2.201-192.0.2.219, sites: [${sites}] }\n`;

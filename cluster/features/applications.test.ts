@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { siteNames, siteNamespaces } from './applications.ts';
-import { parsePlan } from './load.ts';
-import { nextMachines } from './next-machines.ts';
+import { parsePlan } from '../plan/load.ts';
+import { nextMachines } from '../plan/next-machines.ts';
+import { siteNames, siteNamespaces } from '../plan/sites.ts';
 
 const PLAN = `
 name: home

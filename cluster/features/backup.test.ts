@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parsePlan } from './load.ts';
-import { ONE } from './testing/plans.ts';
+import { parsePlan } from '../plan/load.ts';
+import { ONE } from '../plan/testing/plans.ts';
 
 const withTarget = (target: string) => parsePlan(`${ONE}backup:\n  target: ${target}\n`, 'cluster.yaml');
 

@@ -1,15 +1,14 @@
 /** Addresses for Services and the names of web sites: the plan's field `applications`. */
-import { z } from 'zod';
-import { formatRange, overlap, parseAddress, parseRange, parseSpan } from './addresses.ts';
-import { address, label, span } from './fields.ts';
-import { holders } from './holders.ts';
-import { reservedBy } from './namespaces.ts';
-import type { Plan } from './plan.ts';
-import { publicDomain, publicDomainRule } from './public-domain.ts';
-import type { Draft, Rule } from './rule.ts';
 
-/** The front door's namespace, and the name of the site that it serves itself. */
-export const DOOR = 'front-door';
+import { z } from 'zod';
+import { link, patient } from '../observe/health/alert-kind.ts';
+import { formatRange, overlap, parseAddress, parseRange, parseSpan } from '../plan/addresses.ts';
+import { type Feature, type FeatureRule, variable } from '../plan/feature.ts';
+import { address, label, span } from '../plan/fields.ts';
+import { holders } from '../plan/holders.ts';
+import type { Draft, Rule } from '../plan/rule.ts';
+import { DOOR, siteNames, siteNamespaces } from '../plan/sites.ts';
+import { publicDomain } from './public-certificates.ts';
 
 const site = z.strictObject({
   name: label.describe("The first part of the site's name: `photos` for `https://photos.DOMAIN`."),
@@ -18,7 +17,7 @@ const site = z.strictObject({
   ),
 });
 
-export const applications = z
+const applications = z
   .strictObject({
     door: address.describe('The address of all web sites: a free one in the subnet.'),
     addresses: span.describe(
@@ -29,22 +28,6 @@ export const applications = z
   })
   .optional()
   .describe('Your own applications. Without this field, the steps of their chapter have nothing to do.');
-
-const sitesOf = ({ applications }: Plan) =>
-  applications ? [{ name: DOOR, namespace: DOOR }, ...applications.sites] : [];
-
-/** Sorted, so that another order in the plan changes neither the certificate nor the door's pods. */
-const sorted = (words: string[]): string[] => [...new Set(words)].sort();
-
-const namesIn = (plan: Plan, domain: string | undefined): string[] =>
-  domain ? sorted(sitesOf(plan).map(({ name }) => `${name}.${domain}`)) : [];
-
-export const siteNames = (plan: Plan): string[] => namesIn(plan, plan.domain);
-
-export const publicSiteNames = (plan: Plan): string[] => namesIn(plan, plan.applications?.public?.domain);
-
-export const siteNamespaces = (plan: Plan): string[] =>
-  sorted(sitesOf(plan).map(({ namespace }) => namespace));
 
 /** The other rules for addresses let a router be the workstation, so they don't compare these with the door. */
 const doorApart: Rule = ({ applications, network }) => {
@@ -101,7 +84,7 @@ const namesApart: Rule = ({ applications, machines = [], api, domain }) => {
   });
 };
 
-const namespacesApart: Rule = ({ applications }) =>
+const namespacesApart: FeatureRule = ({ applications }, reservedBy) =>
   (applications?.sites ?? []).flatMap((site, index) => {
     const owner = reservedBy(site?.namespace, 'site');
     if (!owner) return [];
@@ -110,10 +93,56 @@ const namespacesApart: Rule = ({ applications }) =>
     return [{ path, what, next: "name a namespace of the site's own" }];
   });
 
-export const applicationRules: Rule[] = [
-  doorApart,
-  rangeApart,
-  namesApart,
-  namespacesApart,
-  publicDomainRule,
-];
+declare module '../plan/plan.ts' {
+  interface FeatureSchemas {
+    applications: typeof applications;
+  }
+}
+
+export const applicationsFeature: Feature = {
+  field: 'applications',
+  schema: applications,
+  advice: {
+    cluster: 'a cluster with addresses for applications',
+    next: 'add `applications` to the plan, or run `kfs lab applications`',
+    lines:
+      'applications:\n  door: 192.168.1.200\n  addresses: 192.168.1.201-192.168.1.219\n  sites: [{ name: hello, namespace: hello }, { name: news, namespace: news }]\n',
+  },
+  rules: [doorApart, rangeApart, namesApart, namespacesApart],
+  variables: [
+    variable(
+      'KFS_DOOR_ADDRESS',
+      'the address of all web sites; empty without applications',
+      plan => plan.applications?.door ?? '',
+    ),
+    variable(
+      'KFS_BALANCER_ADDRESSES',
+      'the first and the last address for other Services of the type LoadBalancer, with a hyphen between them',
+      plan => plan.applications?.addresses ?? '',
+    ),
+    variable(
+      'KFS_SITES',
+      "the full names of the web sites, including the Gateway's own, a list",
+      plan => siteNames(plan).join(' '),
+      'sites',
+    ),
+    variable(
+      'KFS_SITE_NAMESPACES',
+      'their namespaces, each once, a list',
+      plan => siteNamespaces(plan).join(' '),
+      'sites',
+    ),
+  ],
+  namespaces: [
+    { names: /^metallb-system$/, owner: 'the cluster', permits: [] },
+    { names: /^front-door$/, owner: 'the cluster', permits: ['site'] },
+    { names: /^(hello|news)$/, owner: "the book's steps", permits: ['site', 'person'] },
+  ],
+  alerts: {
+    sites: patient(
+      "The sites' certificate expires soon, because nothing has switched to the next one.",
+      'kubectl get cronjobs,pods --namespace=front-door',
+      link('Ingress and the Gateway API', 'living-with-it/applications-door'),
+    ),
+  },
+};

@@ -1,15 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readSource } from '../../base/yaml-source.ts';
-import { gitops, gitopsRules, knownHost } from './gitops.ts';
-import type { Draft } from './rule.ts';
+import type { Draft } from '../plan/rule.ts';
+import { senseFindings } from '../plan/sense.ts';
+import { gitops, knownHost } from './gitops.ts';
 
 const KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8g';
 const GOOD = { repository: 'ssh://git@nas.example.org/srv/apps.git', hostKey: KEY, namespaces: ['feeds'] };
 
 const problemOf = (change: object): string => gitops.safeParse({ ...GOOD, ...change }).error?.message ?? '';
 const lineOf = (change: object): string => knownHost({ gitops: gitops.parse({ ...GOOD, ...change }) });
-const findings = (draft: Draft): string => JSON.stringify(gitopsRules.flatMap(rule => rule(draft)));
+const findings = (draft: Draft): string => JSON.stringify(senseFindings(draft));
 
 test('the line for known_hosts names a port only where ssh does', () => {
   assert.equal(lineOf({}), `nas.example.org ${KEY}`);

@@ -1,9 +1,11 @@
 /** The Git repository from which Flux deploys applications: the plan's field `gitops`. */
+
 import { z } from 'zod';
-import { label, oddCharacter, say } from './fields.ts';
-import { reservedBy } from './namespaces.ts';
-import type { Plan } from './plan.ts';
-import type { Rule } from './rule.ts';
+import { link, patient } from '../observe/health/alert-kind.ts';
+import { type Feature, type FeatureRule, multicastName, variable } from '../plan/feature.ts';
+import { label, oddCharacter, say } from '../plan/fields.ts';
+import type { Plan } from '../plan/plan.ts';
+import type { Finding, Rule } from '../plan/rule.ts';
 
 /** Steps write these values into shell text and YAML, so no other characters are safe. */
 const REPOSITORY = /^ssh:\/\/\w[\w.-]*@(?<host>\w[\w.-]*)(?::(?<port>[1-9]\d{0,4}))?(?:\/[\w.~+-]+)+$/;
@@ -94,7 +96,7 @@ export function knownHost({ gitops }: Pick<Plan, 'gitops'>): string {
 }
 
 /** Sorted, so that another order in the plan makes no step stale. */
-export const gitopsNamespaces = ({ gitops }: Plan): string[] => [...new Set(gitops?.namespaces)].sort();
+const gitopsNamespaces = ({ gitops }: Plan): string[] => [...new Set(gitops?.namespaces)].sort();
 
 const needsApplications: Rule = ({ gitops, applications }) => {
   if (!gitops || applications) return [];
@@ -102,7 +104,7 @@ const needsApplications: Rule = ({ gitops, applications }) => {
   return [{ path: ['gitops'], what: 'GitOps builds on the chapter Your applications', next }];
 };
 
-const namespacesApart: Rule = ({ gitops }) =>
+const namespacesApart: FeatureRule = ({ gitops }, reservedBy) =>
   (gitops?.namespaces ?? []).flatMap((name, index) => {
     const owner = reservedBy(name, 'gitops');
     if (!owner) return [];
@@ -110,4 +112,52 @@ const namespacesApart: Rule = ({ gitops }) =>
     return [{ path: ['gitops', 'namespaces', index], what, next: 'give the application its own namespace' }];
   });
 
-export const gitopsRules: Rule[] = [needsApplications, namespacesApart];
+function homeOfRepository({ gitops }: Plan): Finding[] {
+  if (!gitops?.repository.includes('/~/')) return [];
+  const what = "git takes `~` for the home directory, but Flux doesn't";
+  return [
+    { path: ['gitops', 'repository'], what, next: 'write the whole path, such as `/home/git/apps.git`' },
+  ];
+}
+
+declare module '../plan/plan.ts' {
+  interface FeatureSchemas {
+    gitops: typeof gitops;
+  }
+}
+
+export const gitopsFeature: Feature = {
+  field: 'gitops',
+  schema: gitops,
+  advice: {
+    cluster: 'a cluster that deploys from Git',
+    next: 'add `gitops` to the plan, or run `kfs lab gitops`',
+    lines:
+      'gitops:\n  repository: ssh://git@nas.example.org/srv/apps.git\n  hostKey: ssh-ed25519 AAAA…\n  namespaces: [feeds]\n',
+  },
+  rules: [needsApplications, namespacesApart],
+  warnings: [homeOfRepository, plan => multicastName(plan.gitops?.repository, 'gitops', 'repository')],
+  variables: [
+    variable(
+      'KFS_GITOPS_REPOSITORY',
+      'the repository that Flux deploys; empty without GitOps',
+      plan => plan.gitops?.repository ?? '',
+    ),
+    variable('KFS_GITOPS_BRANCH', 'its branch', plan => plan.gitops?.branch ?? ''),
+    variable('KFS_GITOPS_KNOWN_HOST', "its server's line for `known_hosts`", knownHost),
+    variable(
+      'KFS_GITOPS_NAMESPACES',
+      'the namespaces that Flux may change, a list',
+      plan => gitopsNamespaces(plan).join(' '),
+      'sites',
+    ),
+  ],
+  namespaces: [{ names: /^flux-system$/, owner: 'the cluster', permits: [] }],
+  alerts: {
+    gitops: patient(
+      "Flux can't fetch your repository, or can't deploy its newest commit.",
+      'kubectl get gitrepositories,kustomizations,helmreleases --all-namespaces',
+      link('Deploy with git push', 'living-with-it/gitops-changes'),
+    ),
+  },
+};

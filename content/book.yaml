@@ -434,6 +434,7 @@ parts:
       - { slug: dhcp, title: DHCP and DNS from the cluster }
       - { slug: files-and-ports, title: Files and ports }
       - { slug: times-and-sizes, title: Times and sizes }
+      - { slug: messages, title: Common error messages }
       - { slug: glossary, title: Glossary }
       - { slug: kubeadm, title: kubeadm equivalents }
       - { slug: cis, title: The CIS benchmark }

@@ -67,6 +67,26 @@ test('troubleshooting is folded, and its filter takes words or a pasted message'
   await expect(rows).toHaveCount(0);
 });
 
+test('troubleshooting and the search say when the messages didn’t load, and try again', async ({
+  page,
+  runner,
+}) => {
+  const message = 'error: attic lacks 12.5 GiB';
+  await page.route('**/troubles.json', route => route.fulfill({ body: '[{"id":' }));
+  await page.goto(runner.at('/trouble/'));
+  await page.getByRole('searchbox').fill(message);
+  await expect(page.locator('trouble-filter').getByRole('status')).toContainText('didn’t load');
+  await page.keyboard.press('Control+k');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('combobox').fill('wiping');
+  await expect(dialog.getByRole('status')).toContainText('didn’t load');
+  await expect(dialog.getByRole('option').first()).toContainText('Machines');
+  await page.unroute('**/troubles.json');
+  await expect(page.locator('[data-best]')).toContainText('Buy a larger one');
+  await dialog.getByRole('combobox').fill(message);
+  await expect(dialog.getByRole('option').first()).toContainText('Troubleshooting');
+});
+
 test('the form of the plan takes a target for backups and a site, and forgets them again', async ({
   page,
   runner,

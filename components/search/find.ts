@@ -94,15 +94,28 @@ async function findWords(pagefind: Pagefind, query: string): Promise<Found> {
   return { unknown, dropped: wanted.filter(word => !kept.includes(word)), hits };
 }
 
-/** Pagefind needs all words on one page. If no page has them, the rarest words are kept, because they say the most. */
+/** Pagefind needs all words on one page. */
 async function mostWordsTogether(pagefind: Pagefind, words: string[]): Promise<string[]> {
-  const pagesWith = async (some: string[]) => (await pagefind.search(some.join(' '))).results.length;
-  if (words.length < 2 || (await pagesWith(words)) > 0) return words;
-  const counted = await Promise.all(words.map(async word => ({ word, pages: await pagesWith([word]) })));
-  const kept: string[] = [];
-  for (const { word } of counted.sort((a, b) => a.pages - b.pages))
-    if ((await pagesWith([...kept, word])) > 0) kept.push(word);
-  return words.filter(word => kept.includes(word));
+  const pagesWith = async (text: string) => (await pagefind.search(text)).results.map(({ id }) => id);
+  if (words.length < 2 || (await pagesWith(words.join(' '))).length > 0) return words;
+  return wordsOfBestPage(
+    new Map(await Promise.all(words.map(async word => [word, await pagesWith(word)] as const))),
+  );
+}
+
+/**
+ * The words of the page that has the most to say about them, given each word's pages. A rare word counts more than a
+ * common one. One with a digit counts little, because it's usually the reader's own name or address.
+ */
+export function wordsOfBestPage(pagesByWord: Map<string, string[]>): string[] {
+  const pages = [...new Set([...pagesByWord.values()].flat())];
+  const weightOf = (word: string) =>
+    Math.log(1 + pages.length / pagesByWord.get(word)!.length) * (/\d/.test(word) ? 0.1 : 1);
+  const total = (words: string[]) => words.reduce((sum, word) => sum + weightOf(word), 0);
+  const choices = pages.map(page =>
+    [...pagesByWord.keys()].filter(word => pagesByWord.get(word)!.includes(page)),
+  );
+  return choices.sort((a, b) => total(b) - total(a))[0] ?? [];
 }
 
 /**

@@ -1,11 +1,12 @@
 /** The search dialog. Its field is part of the page, so it takes the keyboard before the index has loaded. */
-import type { Trouble } from '../../runner/book/manifest.ts';
 import { h, setText, show } from '../browser/dom.ts';
 import { revealWords } from '../prose/reveal.ts';
 import { type Found, find, type Hit, type Pagefind, RANKING } from './find.ts';
+import { loadTroubles } from './load-troubles.ts';
 
 const AT_ONCE = 8;
 const TYPING_MS = 150;
+const NO_TROUBLES = 'The list of error messages didn’t load, so these results lack it. Type to try again.';
 const BASE = import.meta.env.BASE_URL.replace(/\/*$/, '/');
 
 class SiteSearch extends HTMLElement {
@@ -15,7 +16,6 @@ class SiteSearch extends HTMLElement {
   #status = this.querySelector<HTMLElement>('[role="status"]')!;
   #more = this.querySelector<HTMLElement>('[data-more]')!;
   #pagefind: Promise<Pagefind> | undefined;
-  #troubles: Promise<Trouble[]> | undefined;
   #left: Found['hits'] = [];
   #searching = Promise.resolve();
   #turn = 0;
@@ -71,12 +71,13 @@ class SiteSearch extends HTMLElement {
     if (turn !== this.#turn) return;
     const query = this.#input.value.trim();
     try {
-      this.#troubles ??= fetch(`${BASE}troubles.json`).then(response => response.json());
-      const found = await find(...(await Promise.all([this.#load(), this.#troubles])), BASE, query);
+      const [pagefind, troubles] = await Promise.all([this.#load(), loadTroubles(BASE)]);
+      const found = await find(pagefind, troubles ?? [], BASE, query);
       if (turn !== this.#turn) return;
       this.#left = [...found.hits];
       await this.#showMore(turn, true);
-      if (turn === this.#turn) setText(this.#status, query && summary(found, query));
+      if (turn === this.#turn)
+        setText(this.#status, query && (troubles ? summary(found, query) : NO_TROUBLES));
     } catch {
       setText(this.#status, 'The search index didn’t load. Reload the page, and try again.');
     }

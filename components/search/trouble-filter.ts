@@ -1,15 +1,17 @@
 /** The filter on the page Troubleshooting. It shows the rows that quote a pasted message, or else those with all its words. */
-import type { Trouble } from '../../runner/book/manifest.ts';
 import { matchTroubles } from '../../runner/book/match-troubles.ts';
-import { setText } from '../browser/dom.ts';
+import { h, setText } from '../browser/dom.ts';
+import { loadTroubles } from './load-troubles.ts';
 
 const BASE = import.meta.env.BASE_URL.replace(/\/*$/, '/');
+const RETRY_MS = 3000;
 
 class TroubleFilter extends HTMLElement {
   #input = this.querySelector('input')!;
   #status = this.querySelector('[role="status"]')!;
+  #best = this.querySelector<HTMLElement>('[data-best]')!;
   #rows = [...this.querySelectorAll<HTMLElement>('.troubles > div')];
-  #troubles: Promise<Trouble[]> | undefined;
+  #retry: ReturnType<typeof setTimeout> | undefined;
 
   connectedCallback(): void {
     this.#input.addEventListener('input', () => void this.#filter());
@@ -22,17 +24,23 @@ class TroubleFilter extends HTMLElement {
   }
 
   async #filter(): Promise<void> {
-    // Without the file, words still filter.
-    this.#troubles ??= fetch(`${BASE}troubles.json`)
-      .then(response => response.json())
-      .catch(() => []);
-    const troubles = await this.#troubles;
+    const troubles = this.#input.value.trim() === '' ? [] : await loadTroubles(BASE);
     const query = this.#input.value.trim();
-    const quoting = matchTroubles(troubles, query).map(({ id }) => id);
+    clearTimeout(this.#retry);
+    if (!troubles && query) this.#retry = setTimeout(() => void this.#filter(), RETRY_MS);
+
+    const best = matchTroubles(troubles ?? [], query).flatMap(({ id, page, title }) => {
+      const row = this.#rows.find(each => each.id === id)?.cloneNode(true) as HTMLElement | undefined;
+      const source = h('dd', {}, 'From ', h('a', { href: `${BASE}${page}/` }, title));
+      return row ? h('div', {}, ...row.children, source) : [];
+    });
+    this.#best.replaceChildren(...best);
+    this.#best.hidden = best.length === 0;
+
     const words = query.toLowerCase().split(/\s+/);
     for (const row of this.#rows) {
       const text = row.textContent.toLowerCase();
-      row.hidden = !quoting.includes(row.id) && !words.every(word => text.includes(word));
+      row.hidden = best.length > 0 || !words.every(word => text.includes(word));
     }
     for (const group of this.querySelectorAll<HTMLElement>('section, details')) {
       const count = group.querySelectorAll('.troubles > div:not([hidden])').length;
@@ -41,13 +49,18 @@ class TroubleFilter extends HTMLElement {
       group.open = query !== '' || group.querySelector(':target') !== null;
       setText(group.querySelector('.count')!, String(count));
     }
-    const shown = this.#rows.filter(row => !row.hidden).length;
-    const found =
-      shown > 0
-        ? `${shown} of ${this.#rows.length} entries`
-        : 'No entry matches. Try fewer words, or search the whole book.';
+    const withWords = this.#rows.filter(row => !row.hidden).length;
+    const found = troubles
+      ? summary(best.length, withWords)
+      : 'The list of messages didn’t load. Trying again…';
     setText(this.#status, query && found);
   }
+}
+
+function summary(quoting: number, withWords: number): string {
+  if (quoting > 0) return quoting === 1 ? '1 entry matches.' : `${quoting} entries match, the best first.`;
+  if (withWords === 0) return 'No entry matches. Try fewer words, or search the whole book.';
+  return `${withWords === 1 ? '1 entry contains' : `${withWords} entries contain`} these words. For the cause of an error, paste its whole message.`;
 }
 
 customElements.define('trouble-filter', TroubleFilter);

@@ -1,4 +1,4 @@
-/** Everyday messages of Kubernetes and ssh, as people paste them, against the rows of the real book. */
+/** Everyday messages of Kubernetes, etcd, Ceph, and ssh, as people paste them, against the rows of the real book. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileBook } from '../../runner/book/compile.ts';
@@ -66,7 +66,7 @@ const PODS: [string, RegExp][] = [
   ],
   ['exec: "bash": executable file not found in $PATH', /kubectl debug/],
   ['Back-off pulling image "nginx:lates"', /first event/],
-  ['web-6d4b75cb6d-x2x7k   0/1     ImagePullBackOff   0          2m', /crane ls/],
+  ['web-6d4b75cb6d-x2x7k   0/1     ImagePullBackOff   0          2m', /describe pod/],
   ['Back-off restarting failed container', /logs --previous/],
   ['web-6d4b75cb6d-x2x7k   0/1     CrashLoopBackOff   5 (71s ago)   4m', /logs --previous/],
   ['Last State:     Terminated\n      Reason:       OOMKilled\n      Exit Code:    137', /limits\.memory/],
@@ -99,3 +99,129 @@ const SSH: [string, RegExp][] = [
 for (const [message, advice] of [...KUBECTL, ...PODS, ...SSH])
   test(`“${message.replace(/\s+/g, ' ').slice(0, 90)}” finds its row first`, () =>
     assert.match(plainText(matchTroubles([...rows, ...alerts], message)[0]?.todo ?? []), advice));
+
+/** Each message, with words from the first column of every row that it may find, in their order. */
+const EXACTLY: [string, ...string[]][] = [
+  ['HEALTH_WARN clock skew detected on mon.n2', 'clock skew'],
+  ['[WRN] MON_DOWN: 1/3 mons down, quorum n1,n3', 'MON_DOWN'],
+  ['HEALTH_WARN no active mgr', 'MGR_DOWN'],
+  ['HEALTH_WARN Reduced data availability: 33 pgs inactive', 'pgs inactive'],
+  ['pg 2.1f is stuck inactive for 12m, current state undersized+peered', 'pgs inactive'],
+  ['HEALTH_ERR 1 scrub errors; Possible data damage: 1 pg inconsistent', 'PG_DAMAGED'],
+  ['[WRN] OSD_NEARFULL: 1 nearfull osd(s)', 'OSD_NEARFULL'],
+  ['HEALTH_ERR 1 full osd(s); 4 pool(s) full', 'pool(s) full'],
+  ['14 slow ops, oldest one blocked for 95 sec, osd.2 has slow ops', 'SLOW_OPS'],
+  ['HEALTH_WARN mon n3 is low on available space', 'MON_DISK_LOW'],
+  ['HEALTH_WARN noout flag(s) set', 'OSDMAP_FLAGS'],
+  [
+    '40 pgs not deep-scrubbed in time\nDegraded data redundancy: 9 pgs degraded\n1 osds down',
+    'OSD_DOWN',
+    'PG_DEGRADED',
+    'not scrubbed',
+  ],
+  ['Error from server: etcdserver: request timed out', 'etcdserver: request timed out'],
+  ['rpc error: code = Unavailable desc = etcdserver: no leader', 'no leader'],
+  ['Error: context deadline exceeded', 'context deadline exceeded, TLS'],
+  [
+    'https://10.77.0.11:2379 is unhealthy: failed to commit proposal: context deadline exceeded',
+    'commit proposal',
+    'context deadline exceeded, TLS',
+  ],
+  ['{"level":"warn","msg":"slow fdatasync","took":"1.8s"}', 'fdatasync'],
+  ['etcdserver: mvcc: required revision has been compacted', 'compacted'],
+  ['dial tcp 10.77.0.12:2380: connect: connection refused', 'dial tcp …: connect'],
+  ["0/3 nodes are available: 3 node(s) didn't match Pod's node affinity/selector.", 'affinity/selector'],
+  ["0/1 nodes are available: 1 node(s) didn't have free ports for the requested pod ports.", 'free ports'],
+  ['0/3 nodes are available: 3 Insufficient memory.', 'nodes are available'],
+  ['web-0   0/1     Pending   0          5m', '0/1 Pending'],
+  ['n2   NotReady   <none>   4d   v1.37.3', 'NodeNotReady'],
+  ['web-0   0/1     ContainerCreating   0          5m', 'ContainerCreating'],
+  ['Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network', 'pod sandbox'],
+  [
+    'Failed to pull image "shop": pull access denied, repository does not exist',
+    'pull access denied',
+    'Failed to pull image',
+  ],
+  ['Reason:       Error\n      Exit Code:    1', 'Reason: Error'],
+  ['exec /app: exec format error', 'no match for platform'],
+  [
+    'MountVolume.SetUp failed for volume \\"site\\" : secret \\"site\\" not found',
+    'SetUp failed for volume … not found',
+  ],
+  ['Error from server (NotFound): pods "web" not found', 'Error from server (NotFound)'],
+  ['error: the server doesn\'t have a resource type "pdos"', 'resource type'],
+  [
+    'error: error parsing web.yaml: error converting YAML to JSON: yaml: line 9: did not find expected key',
+    'YAML to JSON',
+  ],
+  [
+    'The Deployment "web" is invalid: spec.selector: Invalid value: {"app":"shop"}: field is immutable',
+    'statefulset spec',
+  ],
+  [
+    'Operation cannot be fulfilled on deployments.apps "web": the object has been modified',
+    'has been modified',
+  ],
+  [
+    'failed calling webhook "check.example.org": Post "https://check.tools.svc:443/": context deadline exceeded',
+    'failed calling webhook',
+    'context deadline exceeded, TLS',
+  ],
+  ['"Unable to authenticate the request" err="invalid bearer token"', 'authenticate the request'],
+  ['Host key verification failed.', 'Host key verification failed'],
+  ['git@example.org: Permission denied (publickey).', 'git@'],
+  ['ssh: connect to host 10.77.0.11 port 22: Connection timed out', 'ssh: connect to host'],
+  ['kex_exchange_identification: read: Connection reset by peer', 'kex_exchange'],
+  ['listen tcp :5000: bind: address already in use', ':5000'],
+  ['x509: certificate signed by unknown authority', 'or from Go'],
+  ['listen tcp 0.0.0.0:6443: bind: address already in use', '6443'],
+];
+
+for (const [message, ...expected] of EXACTLY)
+  test(`“${message.replace(/\s+/g, ' ').slice(0, 90)}” finds its rows, and no other`, () => {
+    const found = matchTroubles([...rows, ...alerts], message).map(({ seen }) => plainText(seen));
+    const named = found.map((seen, index) =>
+      seen.includes(expected[index] ?? '\n') ? expected[index] : seen,
+    );
+    assert.deepEqual(named, expected);
+  });
+
+test('a message that any chapter may quote finds the row that assumes none', () => {
+  for (const message of [
+    'Host key verification failed.',
+    'the object has been modified',
+    'field is immutable',
+    'ContainerCreating',
+    'the server doesn’t have a resource type',
+  ])
+    assert.deepEqual(
+      matchTroubles(rows, message).map(({ page }) => page),
+      ['appendices/messages'],
+      message,
+    );
+});
+
+test('a stock phrase, a number, or a command alone finds no row', () => {
+  for (const message of [
+    'error: timed out',
+    'pods "web" not found',
+    'rpc error: code = NotFound',
+    'Exit Code: 1',
+    'exited with status 1',
+    'HEALTH_OK',
+    '401 Unauthorized',
+    'curl: (7) Failed to connect to example.org port 443',
+    'listen tcp :8080: bind: address already in use',
+    'cp: error writing big.iso: No space left on device',
+    'touch: cannot touch /data/x: Read-only file system',
+    'write: broken pipe',
+    'Error: unknown flag: --wiat',
+    'my pod is stuck',
+    'kubectl port-forward service/web 8080:80',
+  ])
+    assert.deepEqual(
+      matchTroubles([...rows, ...alerts], message).map(({ id }) => id),
+      [],
+      message,
+    );
+});

@@ -84,11 +84,21 @@ test('no two rows share an anchor, and no link stays within its page', () => {
   );
 });
 
-test("words that any program prints find only the rows of the failed step's chapter", () => {
+test("words that any program prints find only the rows of the failed step's page", () => {
   const pagesFor = (step: string, output: string) =>
     troublesOfRun(manifest, step, [output]).map(({ page }) => page);
   for (const output of ['error: timed out', 'curl: (28) Connection timed out', 'Error: unknown flag: --wiat'])
     for (const page of pagesFor('apps-door', output))
       assert.doesNotMatch(page, /ceph|dhcp|etcd|control-plane/, output);
   assert.ok(pagesFor('ceph-conf', 'timed out').includes('one-machine/ceph'));
+});
+
+test("the failed step's own row comes first, unless it has only a stock phrase of another row's message", () => {
+  const pagesFor = (step: string, output: string) =>
+    troublesOfRun(manifest, step, [output]).map(({ page }) => page);
+  const refused = 'Host key verification failed.';
+  const step = manifest.steps.find(({ page }) => page === 'living-with-it/gitops')!.id;
+  assert.deepEqual(pagesFor(step, refused), ['living-with-it/gitops']);
+  assert.deepEqual(pagesFor('ceph-conf', refused), ['appendices/messages']);
+  assert.deepEqual(pagesFor('ceph-conf', 'etcdserver: request timed out'), ['appendices/messages']);
 });

@@ -1,62 +1,109 @@
-/** Finds the rows of What can go wrong for a message, whatever names and numbers it has. The browser uses this, too. */
+/**
+ * Finds the rows of What can go wrong for a message, whatever names and numbers it has. The page Troubleshooting, the
+ * search, and the advice below a failed step all use this. A wrong cause is worse than none.
+ */
 import type { Span, Trouble } from './manifest.ts';
+import {
+  FEWEST_LETTERS,
+  isCommand,
+  isMessage,
+  lettersIn,
+  normal,
+  placesOf,
+  tellingLettersIn,
+} from './quotations.ts';
 
 const MOST_ROWS = 3;
 /** Of a long output, only the end says why it failed. */
 const MOST_CHARACTERS = 8000;
-/** A row quotes these to say where its message appears. */
-const COMMAND = /^(sudo|kubectl|kfs|ceph|rbd|ctr|crane|systemctl|kill) /;
-/** Any program prints these, so they say nothing about a step of another chapter. */
-const STOCK =
-  /^((connection |operation )?timed out|(connection )?refused|permission denied|operation not permitted|not found|no such file or directory|no route to host|(bind: )?address already in use|(401 )?unauthorized|forbidden|unknown flag|overlaps)$/i;
-const MACHINE = String.raw`[\w.-]+`;
-const NUMBER = String.raw`\d[\d.]*`;
+/** Its rows hold anywhere, while a chapter's row assumes that the reader is in that chapter. */
+const COMMON_PAGE = 'appendices/messages';
+
+/** Where a step has failed. */
+export interface Origin {
+  page: string;
+  /** All pages of its chapter. */
+  pages: string[];
+}
+
+interface Match {
+  trouble: Trouble;
+  /** The positions in the text that the row quotes. */
+  covered: Set<number>;
+  letters: number;
+  /** Of these letters, those that aren't in stock words. */
+  telling: number;
+  hasMessage: boolean;
+  /** It quotes a phrase, if only a stock one, and not just a word that says where to look. */
+  hasPhrase: boolean;
+}
 
 export const plainText = (spans: Span[]): string => spans.map(({ text }) => text).join('');
 
-/** The best rows first. Of equally good ones, those of the `pages` go first. */
-export function matchTroubles(troubles: Trouble[], output: string, pages: string[] = []): Trouble[] {
+/** The best rows first. A stock phrase or a number alone finds a row only on the failed step's own page. */
+export function matchTroubles(troubles: Trouble[], output: string, origin?: Origin): Trouble[] {
   const text = normal(output.slice(-MOST_CHARACTERS));
-  const isNear = ({ page }: Trouble) => Number(pages.includes(page));
-  return troubles
-    .map(trouble => ({ trouble, score: scoreOf(trouble.seen, text, pages.length > 0 && !isNear(trouble)) }))
-    .filter(({ score }) => score > 0)
-    .sort((one, other) => other.score - one.score || isNear(other.trouble) - isNear(one.trouble))
-    .slice(0, MOST_ROWS)
-    .map(({ trouble }) => trouble);
-}
-
-/** How many letters of the row's quotations the text has. 0 unless one of those is a message. */
-function scoreOf(seen: Span[], text: string, isElsewhere: boolean): number {
-  const found = seen.filter(span => (span.code || span.emphasis) && patternOf(span.text).test(text));
-  const hasMessage = found.some(
-    span => isMessage(span.text, span === seen[0]) && !(isElsewhere && STOCK.test(span.text)),
+  const isOwn = ({ trouble }: Match) => trouble.page === origin?.page;
+  const isCommon = ({ trouble }: Match) => trouble.page === COMMON_PAGE;
+  const leads = (match: Match) => isOwn(match) && match.hasMessage;
+  const matches = troubles
+    .flatMap(trouble => matchOf(trouble, text) ?? [])
+    .filter(match => match.hasMessage || (isOwn(match) && match.hasPhrase));
+  const byClaim = byHighest(
+    leads,
+    ({ letters }) => letters,
+    isOwn,
+    ({ trouble }) => origin?.pages.includes(trouble.page) ?? false,
+    isCommon,
+    // The words around a quotation are conditions, which we can't test.
+    ({ trouble }) => -lettersIn(plainText(trouble.seen.filter(span => !isQuotation(span)))),
   );
-  return hasMessage ? found.reduce((sum, span) => sum + lettersIn(span.text), 0) : 0;
+  // Of the rows that quote the same words, only those with the best claim to them stay.
+  const kept: Match[] = [];
+  for (const match of matches.toSorted(byClaim))
+    if (!kept.some(better => byClaim(better, match) < 0 && explains(better, match, text))) kept.push(match);
+  // The common page lists causes before their symptoms, so its rows keep their order.
+  const common = matches.filter(match => isCommon(match) && kept.includes(match));
+  return kept
+    .sort(byHighest(leads, ({ telling }) => telling))
+    .slice(0, MOST_ROWS)
+    .map(match => (isCommon(match) ? common.shift()! : match).trouble);
 }
 
-/** A single word counts only if it opens the row, or is a name such as `ImagePullBackOff`. */
-function isMessage(quoted: string, opens: boolean): boolean {
-  if (lettersIn(quoted) < 7 || (COMMAND.test(quoted) && !opens)) return false;
-  return opens || quoted.includes(' ') || /^[A-Z]\w*[a-z_][A-Z]/.test(quoted);
+const isQuotation = ({ text, code, emphasis }: Span): boolean =>
+  Boolean(code || emphasis) && !isCommand(text);
+
+function matchOf(trouble: Trouble, text: string): Match | undefined {
+  const quotations = trouble.seen
+    .filter(isQuotation)
+    .map(span => ({ span, places: placesOf(span.text, text) }));
+  const found = quotations.filter(({ places }) => places.length > 0);
+  if (found.length === 0) return undefined;
+  const covered = new Set<number>();
+  for (const [start, end] of found.flatMap(({ places }) => places))
+    for (let at = start; at < end; at++) covered.add(at);
+  const quoted = only(text, at => covered.has(at));
+  // `bind: address already in use` and `6443` say little each, but enough together.
+  const isComplete = found.length > 1 && found.length === quotations.length;
+  const hasMessage = isComplete || found.some(({ span }) => isMessage(span.text, span === trouble.seen[0]));
+  const letters = lettersIn(quoted);
+  const hasPhrase =
+    letters >= FEWEST_LETTERS &&
+    found.some(({ span }) => span === trouble.seen[0] || span.text.includes(' '));
+  return { trouble, covered, letters, telling: tellingLettersIn(quoted), hasMessage, hasPhrase };
 }
 
-const lettersIn = (text: string): number => text.replace(/\P{L}/gu, '').length;
-
-/** A terminal may have broken the line, and a phone may have changed the quotation marks. */
-const normal = (text: string): string =>
-  text.toLowerCase().replace(/[‘’]/g, "'").replace(/[“”]/g, '"').replace(/\s+/g, ' ');
-
-/** An ellipsis stands for anything. A number is free among words, but not if it's all that the row quotes. */
-function patternOf(quoted: string): RegExp {
-  const parts = normal(quoted)
-    .split('…')
-    .map(part => part.trim().replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))
-    .filter(Boolean)
-    .map(part =>
-      lettersIn(quoted) === 0
-        ? part
-        : part.replace(/\bn\d\b|\b\d+(?:\\\.\d+)*\b/g, word => (word.startsWith('n') ? MACHINE : NUMBER)),
-    );
-  return new RegExp(parts.join('.{0,300}?'));
+/** Whether the better row already quotes nearly all of the other's words. A page may give several causes for the same. */
+function explains(better: Match, other: Match, text: string): boolean {
+  if (better.trouble.page === other.trouble.page && better.letters === other.letters) return false;
+  return lettersIn(only(text, at => other.covered.has(at) && !better.covered.has(at))) < FEWEST_LETTERS;
 }
+
+const only = (text: string, isKept: (at: number) => boolean): string =>
+  text.replace(/./g, (character, at) => (isKept(at) ? character : ' '));
+
+/** Each measure decides only if those before it are equal. */
+const byHighest =
+  (...measures: ((match: Match) => number | boolean)[]) =>
+  (one: Match, other: Match): number =>
+    measures.map(measure => Number(measure(other)) - Number(measure(one))).find(Boolean) ?? 0;

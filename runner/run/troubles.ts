@@ -6,9 +6,10 @@ import { findStep } from '../book/order.ts';
 
 /** `texts` are the step's output, its check's output, and the reason of its end. */
 export function troublesOfRun(manifest: Manifest, step: string, texts: string[]): Trouble[] {
+  const failed = findStep(manifest, step);
   // An exercise has its own hints, which the reader opens one by one.
-  if (findStep(manifest, step)?.exercise) return [];
-  const chapter = manifest.chapters.find(({ slug }) => slug === findStep(manifest, step)?.chapter);
-  const pages = chapter?.pages.map(({ slug }) => slug);
-  return matchTroubles(manifest.troubles ?? [], stripVTControlCharacters(texts.join('\n')), pages);
+  if (failed?.exercise) return [];
+  const chapter = manifest.chapters.find(({ slug }) => slug === failed?.chapter);
+  const origin = failed && { page: failed.page, pages: chapter?.pages.map(({ slug }) => slug) ?? [] };
+  return matchTroubles(manifest.troubles ?? [], stripVTControlCharacters(texts.join('\n')), origin);
 }

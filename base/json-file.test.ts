@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { z } from 'zod';
 import { readJson } from './json-file.ts';
+import { tempFolder } from './testing/temp-folder.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'kfs-json-'));
-after(() => rmSync(folder, { recursive: true }));
+const folder = tempFolder();
 const schema = z.object({ left: z.number() });
 
 function read(text: string) {

@@ -1,15 +1,13 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { setImmediate as yieldToOthers } from 'node:timers/promises';
 import { execa } from 'execa';
 import { withLock, withLockSync } from './lock.ts';
+import { tempFolder } from './testing/temp-folder.ts';
 
-const dir = mkdtempSync(join(tmpdir(), 'kfs-lock-'));
-after(() => rmSync(dir, { recursive: true }));
+const dir = tempFolder();
 
 test('a lock excludes other processes until its holder is killed', async t => {
   const file = join(dir, 'killed.lock');

@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { linkSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { linkSync, readdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { replaceFile } from './replace-file.ts';
+import { tempFolder } from './testing/temp-folder.ts';
 
 test('a file is replaced behind its link, keeps its mode, and is never written in place', t => {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-replace-'));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder(t);
   const at = (name: string) => join(folder, name);
   replaceFile(at('keys/key'), 'old', 0o600);
   symlinkSync(at('keys/key'), at('soft'));
@@ -26,8 +25,7 @@ test('a file is replaced behind its link, keeps its mode, and is never written i
 });
 
 test('a pipe or a device is never replaced by a file', t => {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-replace-'));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder(t);
   const pipe = join(folder, 'pipe');
   execFileSync('mkfifo', [pipe]);
   assert.throws(() => replaceFile(pipe, 'text'), { code: 'usage' });
@@ -35,8 +33,7 @@ test('a pipe or a device is never replaced by a file', t => {
 });
 
 test('a file stays as it was if only a part of the new one fits', t => {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-replace-'));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder(t);
   const file = join(folder, 'plan');
   replaceFile(file, 'old', 0o400);
   const code = `const { replaceFile } = await import(process.argv[1]); replaceFile(process.argv[2], 'x'.repeat(9000));`;

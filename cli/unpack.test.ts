@@ -1,22 +1,12 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import {
-  chmodSync,
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
+import { tempFolder } from '../base/testing/temp-folder.ts';
 import { CHECKOUT } from '../runner/state.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'kfs-unpack-'));
-after(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 chmodSync(folder, 0o755);
 const cache = join(folder, 'cache');
 mkdirSync(cache);

@@ -1,21 +1,21 @@
 /** Installed by npm into an empty folder, from the packed package and from a git URL: the first chapter runs there. */
+
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
+import { tempFolder } from '../base/testing/temp-folder.ts';
 
 const CHECKOUT = resolve(import.meta.dirname, '..');
 /** npm fetches everything anew, twice; on a busy host that takes long. */
 const PATIENCE = { timeout: 20 * 60_000 };
 const CHAPTER = 'before/how-to-read';
-const folder = mkdtempSync(join(tmpdir(), 'kfs-installed-'));
-after(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 
 /** A reader's: neither the folders nor the settings of whoever runs this test. */
 const env = {

@@ -1,11 +1,12 @@
 /** Fetches from Debian, in the true builder: `kfs test --full` runs it. */
+
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { KfsError } from '../base/errors.ts';
+import { tempFolder } from '../base/testing/temp-folder.ts';
 import { buildComponent } from './build.ts';
 import { ensureBuilder } from './builder/builder.ts';
 import { type Component, loadComponents } from './component.ts';
@@ -13,8 +14,7 @@ import { type Component, loadComponents } from './component.ts';
 const skip = process.env.KFS_FULL ? false : 'fetches from Debian: kfs test --full';
 
 function options(t: TestContext): Parameters<typeof buildComponent>[1] {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-debian-'));
-  t.after(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = tempFolder(t);
   return { builder: () => ensureBuilder(), folder: join(folder, 'out') };
 }
 

@@ -1,9 +1,10 @@
 /** Slow: compiles etcd and containerd from nothing, twice. `kfs test --full` runs it. */
+
 import assert from 'node:assert/strict';
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../base/testing/temp-folder.ts';
 import { buildComponent } from './build.ts';
 import { ensureBuilder } from './builder/builder.ts';
 import { loadComponents } from './component.ts';
@@ -16,8 +17,7 @@ for (const name of ['etcd', 'containerd']) {
   test(`${name} comes out as it is pinned, twice, from different folders and without Go's build cache`, {
     skip,
   }, async t => {
-    const folder = mkdtempSync(join(tmpdir(), 'kfs-reproducible-'));
-    t.after(() => rmSync(folder, { recursive: true, force: true }));
+    const folder = tempFolder(t);
     const component = loadComponents().find(each => each.name === name) ?? assert.fail(`no ${name}`);
     const builder = () => ensureBuilder();
     for (const where of ['here', 'a/longer/path']) {

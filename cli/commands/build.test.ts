@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { Command } from 'commander';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { buildSite } from '../../runner/publish/build-site.ts';
 import { register } from './build.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'kfs-build-'));
-after(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 
 function bookOf(name: string, chapter: string): string {
   const docs = join(folder, name, 'content', 'docs', 'part');

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type TestContext, test } from 'node:test';
+import { test } from 'node:test';
 import pty from 'node-pty';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { ONE, replaced } from '../../cluster/plan/testing/plans.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { namespacesDenied } from '../../software/builder/namespaces.ts';
@@ -31,12 +31,6 @@ const INIT = [
   'mac=52:54:00:00:00:01,address=192.0.2.21,disk=/dev/sda,data=/dev/sdb',
 ];
 
-function stateOf(t: TestContext): string {
-  const dir = mkdtempSync(join(tmpdir(), 'kfs-plan-'));
-  t.after(() => rmSync(dir, { recursive: true, force: true }));
-  return dir;
-}
-
 function kfs(state: string, ...args: string[]) {
   const run = spawnSync(process.execPath, [...ARGS, '--state', state, 'plan', ...args], {
     cwd: CHECKOUT,
@@ -48,7 +42,7 @@ function kfs(state: string, ...args: string[]) {
 }
 
 test('init writes a plan, its schema and what follows from it; show, check and env read them', t => {
-  const state = stateOf(t);
+  const state = tempFolder(t);
   const init = kfs(state, ...INIT);
   assert.deepEqual([init.status, init.err], [0, '']);
   const text = readFileSync(join(state, 'cluster.yaml'), 'utf8');
@@ -67,7 +61,7 @@ test('init writes a plan, its schema and what follows from it; show, check and e
 });
 
 test('remove takes a machine out of the plan, but not the first one, on which the others depend', t => {
-  const state = stateOf(t);
+  const state = tempFolder(t);
   const second = 'mac=52:54:00:00:00:02,address=192.0.2.22,disk=/dev/sda,data=/dev/sdb,roles=storage+node';
   assert.equal(kfs(state, ...INIT, '--machine', second).err, '');
   const first = kfs(state, 'remove', 'n1');
@@ -78,7 +72,7 @@ test('remove takes a machine out of the plan, but not the first one, on which th
 });
 
 test('a plan that is there is never written over', t => {
-  const state = stateOf(t);
+  const state = tempFolder(t);
   writeFileSync(join(state, 'cluster.yaml'), '# mine\n');
   const init = kfs(state, ...INIT);
   assert.equal(init.status, 3);
@@ -87,7 +81,7 @@ test('a plan that is there is never written over', t => {
 });
 
 test('without a terminal init names the flags that are missing, and writes nothing', t => {
-  const state = stateOf(t);
+  const state = tempFolder(t);
   const init = kfs(state, 'init', '--name', 'home');
   assert.equal(init.status, 2);
   assert.match(init.err, /answers are missing: --subnet; --machine/);
@@ -95,7 +89,7 @@ test('without a terminal init names the flags that are missing, and writes nothi
 });
 
 test('answers that make no plan are told by their flags, and nothing is written', t => {
-  const state = stateOf(t);
+  const state = tempFolder(t);
   const init = kfs(state, ...INIT, '--pods', '192.0.2.0/23', '--name', 'Home');
   assert.equal(init.status, 2);
   assert.match(init.err, /--pods: the pod range 192\.0\.2\.0\/23 overlaps the subnet/);
@@ -104,7 +98,7 @@ test('answers that make no plan are told by their flags, and nothing is written'
 });
 
 test('check names file, line and column of every problem, for people and for programs', t => {
-  const state = stateOf(t);
+  const state = tempFolder(t);
   const file = join(state, 'cluster.yaml');
   writeFileSync(file, replaced(replaced(ONE, 'name: home', 'name: HOME'), '/dev/vdb', '/dev/vda'));
   const check = kfs(state, 'check');
@@ -119,7 +113,7 @@ test('check names file, line and column of every problem, for people and for pro
 });
 
 test('without a plan each command says so, but the workstation has its variables', t => {
-  const state = stateOf(t);
+  const state = tempFolder(t);
   for (const args of [['show'], ['check'], ['env', 'n1'], ['render']]) {
     const run = kfs(state, ...args);
     assert.equal(run.status, 3, args.join(' '));
@@ -129,7 +123,7 @@ test('without a plan each command says so, but the workstation has its variables
 });
 
 test('env of a machine, seen from the workstation, has both; an unknown machine is refused', t => {
-  const state = stateOf(t);
+  const state = tempFolder(t);
   writeFileSync(join(state, 'cluster.yaml'), ONE);
   const env = JSON.parse(kfs(state, 'env', 'n1', '--on', 'workstation', '--json').out);
   assert.equal(env.KFS_MACHINE, 'n1');
@@ -140,7 +134,7 @@ test('env of a machine, seen from the workstation, has both; an unknown machine 
 });
 
 test('the schema and the variables print without a plan', t => {
-  const state = stateOf(t);
+  const state = tempFolder(t);
   assert.equal(JSON.parse(kfs(state, 'schema').out).type, 'object');
   assert.match(
     kfs(state, 'variables').out,
@@ -154,7 +148,7 @@ test('the schema and the variables print without a plan', t => {
 });
 
 test('render writes what is missing, and says what it wrote', t => {
-  const state = stateOf(t);
+  const state = tempFolder(t);
   writeFileSync(join(state, 'cluster.yaml'), ONE);
   assert.match(kfs(state, 'render').out, /cluster\.env {2}written\n.*config {2}written/);
   assert.match(kfs(state, 'render').out, /cluster\.env {2}unchanged\n.*config {2}unchanged/);
@@ -220,7 +214,7 @@ test('on a terminal init asks, offers a default for what has one, and writes the
   skip,
   timeout: 300_000,
 }, async t => {
-  const state = stateOf(t);
+  const state = tempFolder(t);
   const { status, screen } = await answering(state, ['init'], QUESTIONS);
   assert.equal(status, 0, screen);
   const plan = JSON.parse(kfs(state, 'show', '--json').out);
@@ -240,7 +234,7 @@ test('a wrong answer is told at once and asked again; Ctrl-C writes nothing', {
   skip,
   timeout: 300_000,
 }, async t => {
-  const state = stateOf(t);
+  const state = tempFolder(t);
   const { status, screen } = await answering(
     state,
     ['init', '--name', 'x', '--domain', 'a.b', '--subnet', '192.0.2.0/24', '--router', '192.0.2.1'],

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { stripVTControlCharacters } from 'node:util';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { editPlan } from '../../cluster/plan/edit.ts';
 import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
 import { nextMachines } from '../../cluster/plan/next-machines.ts';
@@ -15,8 +15,7 @@ import { writeFleet } from '../../runner/run/testing/fleet.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { matrixText } from './matrix.ts';
 
-const state = mkdtempSync(join(tmpdir(), 'kfs-fleet-'));
-after(() => rmSync(state, { recursive: true, force: true }));
+const state = tempFolder();
 
 async function fleet(machines: number, stateOf: (step: string, subject: string) => CellStatus) {
   const paths = statePaths(join(state, String(machines)));

@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { reportFile } from './report-file.ts';
 
 test('a report goes into a folder that was not there; what can hold none is refused at once', t => {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-report-'));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder(t);
   const file = join(folder, 'new', 'deep', 'run.xml');
   const write = reportFile(file);
   write('one');

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { checkPlan, readPlan } from '../../lab/spec.ts';
 import { statePaths } from '../../runner/state.ts';
 import { forgetCluster } from '../operate/restore/rehearsal.ts';
@@ -32,8 +32,7 @@ const SECRETS = [
 
 for (const allMachines of [false, true]) {
   test(`a rehearsal on ${allMachines ? 'all machines' : 'one machine'} has no way and no key to the real cluster`, async t => {
-    const paths = statePaths(mkdtempSync(join(tmpdir(), 'kfs-rehearsal-')));
-    t.after(() => rmSync(paths.root, { recursive: true }));
+    const paths = statePaths(tempFolder(t));
     writeFileSync(paths.plan, REAL);
     for (const file of [...KEPT, ...SECRETS].map(name => join(paths.root, name))) {
       mkdirSync(dirname(file), { recursive: true });

@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { areMade, makeBootFiles } from './boot-files.ts';
 import { cpio } from './cpio.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'kfs-boot-files-'));
-after(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 const at = (name: string) => join(folder, name);
 
 test('the initial RAM disk is that of the image with our CA behind it, and what describes the machine', async () => {

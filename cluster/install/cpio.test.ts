@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { ensurePackages } from '../../base/host-packages.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { cpio, padded } from './cpio.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'kfs-cpio-'));
-after(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 
 test('the program cpio unpacks what was packed: contents, folders, modes', async () => {
   await ensurePackages([{ package: 'cpio', why: 'unpacks an archive of ours', probe: 'cpio' }]);

@@ -1,15 +1,14 @@
 import assert from 'node:assert/strict';
-import { appendFileSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { type Asked, Requests } from './requests.ts';
 
 const LIMIT = 2000;
 
 function remembering(t: TestContext): { folder: string; requests: Requests } {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-requests-'));
-  t.after(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = tempFolder(t);
   return { folder, requests: new Requests(folder, LIMIT) };
 }
 

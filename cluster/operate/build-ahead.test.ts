@@ -1,10 +1,9 @@
 /** The real book, for a reader whose chapters build their own software. */
+
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { chooseRoute } from '../../runner/run/chosen-route.ts';
 import type { Runner } from '../../runner/run/runner.ts';
@@ -17,8 +16,7 @@ import { buildAhead } from './build-ahead.ts';
 const manifest = await compileBook(CHECKOUT);
 const plan = testPlan(['etcd', 'control', 'storage', 'node']);
 const parts = manifest.steps.filter(({ unless }) => unless === 'software');
-const paths = statePaths(mkdtempSync(join(tmpdir(), 'kfs-build-ahead-')));
-after(() => rmSync(paths.root, { recursive: true }));
+const paths = statePaths(tempFolder());
 
 const buildsIn = ({ ran }: Simulation) =>
   ran

@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { statePaths } from '../../runner/state.ts';
 import { adviceOnBackup } from './unsaved.ts';
 
 test('whoever has a backup is told when it lacks a key', t => {
-  const root = mkdtempSync(join(tmpdir(), 'kfs-unsaved-'));
-  t.after(() => rmSync(root, { recursive: true, force: true }));
+  const root = tempFolder(t);
   const paths = statePaths(root);
   const write = (file: string, at: number) => {
     writeFileSync(file, '');

@@ -1,16 +1,15 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { buildBelow, buildOf } from './builds.ts';
 import { COMPONENTS, VERSIONS } from './versions.ts';
 
 /** A checkout that pins these paths, each with a digest of one repeated digit. */
 function checkout(t: TestContext, pins: Record<string, string>): string {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-builds-'));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder(t);
   mkdirSync(join(folder, 'software'));
   const lines = Object.entries(pins).map(([path, digit]) => `${digit.repeat(64)}  ${path}\n`);
   writeFileSync(join(folder, 'software/SHA256SUMS'), lines.join(''));

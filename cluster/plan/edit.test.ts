@@ -2,17 +2,15 @@ import assert from 'node:assert/strict';
 import {
   chmodSync,
   lstatSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
-  rmSync,
   statSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { composePlan } from './compose.ts';
 import { createPlan, editPlan, type PlanEdit, planDigest, savePlan } from './edit.ts';
 import type { PlanPath } from './issue.ts';
@@ -152,8 +150,7 @@ test('text that is not YAML, an alias and an unknown machine are refused, not gu
 });
 
 function planFile(t: TestContext): string {
-  const dir = mkdtempSync(join(tmpdir(), 'edit-'));
-  t.after(() => rmSync(dir, { recursive: true }));
+  const dir = tempFolder(t);
   const file = join(dir, 'cluster.yaml');
   writeFileSync(file, ONE);
   return file;

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { shellQuote } from '../../base/shell-word.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { statePaths } from '../../runner/state.ts';
 import { environmentFor, renderEnv } from './environment.ts';
 import { parsePlan } from './load.ts';
@@ -103,8 +103,7 @@ for (const shell of ['bash', 'dash', 'zsh']) {
   test(`${shell} reads from the file exactly what a step sees`, {
     skip: !present && `${shell} is not installed`,
   }, t => {
-    const dir = mkdtempSync(join(tmpdir(), 'env-'));
-    t.after(() => rmSync(dir, { recursive: true }));
+    const dir = tempFolder(t);
     const checkout = `${dir}/it's a [checkout]`;
     const env = {
       ...environmentFor(plan, statePaths(`${dir}/a b`), 'n1', { ...options, on: 'workstation', checkout }),

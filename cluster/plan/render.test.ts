@@ -1,17 +1,8 @@
 import assert from 'node:assert/strict';
-import {
-  chmodSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { statePaths } from '../../runner/state.ts';
 import { parsePlan } from './load.ts';
 import { renderState } from './render.ts';
@@ -21,11 +12,7 @@ const options = { checkout: '/checkout' };
 const planOf = (text: string) =>
   parsePlan(text, 'cluster.yaml').plan ?? assert.fail('the test plan is wrong');
 
-function state(t: TestContext) {
-  const dir = mkdtempSync(join(tmpdir(), 'render-'));
-  t.after(() => rmSync(dir, { recursive: true, force: true }));
-  return statePaths(join(dir, 'state'));
-}
+const state = (t: TestContext) => statePaths(join(tempFolder(t), 'state'));
 
 const modeOf = (file: string): string => (statSync(file).mode & 0o777).toString(8);
 

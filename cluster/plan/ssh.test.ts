@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { type StatePaths, statePaths } from '../../runner/state.ts';
 import { parsePlan } from './load.ts';
 import type { Plan } from './plan.ts';
@@ -12,12 +12,6 @@ import { THREE } from './testing/plans.ts';
 
 const skip = spawnSync('ssh', ['-V']).status !== 0 && 'the OpenSSH client is not installed';
 const plan = parsePlan(THREE, 'cluster.yaml').plan ?? assert.fail('the test plan is wrong');
-
-function folder(t: TestContext): string {
-  const dir = mkdtempSync(join(tmpdir(), 'ssh-'));
-  t.after(() => rmSync(dir, { recursive: true, force: true }));
-  return dir;
-}
 
 /** What ssh itself makes of the file, by option; options that may be given often hold all their values. */
 function understood(dir: string, text: string, host: string, flags: string[] = []): Record<string, string> {
@@ -39,7 +33,7 @@ function settingsOf(
   t: TestContext,
   given: { plan?: Plan; state?: string; userConfig?: string; host?: string; flags?: string[] },
 ) {
-  const dir = folder(t);
+  const dir = tempFolder(t);
   const userConfig = join(dir, 'user_config');
   if (given.userConfig) writeFileSync(userConfig, given.userConfig, { mode: 0o600 });
   const text = renderSshConfig(given.plan ?? plan, statePaths(given.state ?? dir), { userConfig });
@@ -49,7 +43,7 @@ function settingsOf(
 test("a machine is reached at its address, as the plan's user, under the key pinned for its name", {
   skip,
 }, t => {
-  const state = folder(t);
+  const state = tempFolder(t);
   const settings = settingsOf(t, { state });
   assert.equal(settings.hostname, '192.0.2.22');
   assert.equal(settings.user, 'core');
@@ -98,7 +92,7 @@ const pinned = (settings: Record<string, string>, knownHosts: string) => {
 };
 
 test("the reader's own ssh settings are respected where they do not loosen trust", { skip }, t => {
-  const state = folder(t);
+  const state = tempFolder(t);
   const settings = settingsOf(t, { state, userConfig: LOOSE });
   pinned(settings, statePaths(state).knownHosts);
   assert.equal(settings.hostname, '192.0.2.22');
@@ -107,7 +101,7 @@ test("the reader's own ssh settings are respected where they do not loosen trust
 });
 
 test("the plan's ssh.config may change the way to a machine, and not whom we trust", { skip }, t => {
-  const dir = folder(t);
+  const dir = tempFolder(t);
   const config = join(dir, 'lab [1].conf');
   writeFileSync(config, `${LOOSE}  Port 2222\n`, { mode: 0o600 });
   const settings = settingsOf(t, { state: dir, plan: { ...plan, ssh: { ...plan.ssh, config } } });
@@ -130,7 +124,7 @@ test('a key of the plan replaces the one that the book makes', { skip }, t => {
 });
 
 test('paths with spaces, percent signs and hashes reach ssh whole', { skip }, t => {
-  const dir = join(folder(t), 'a #1 100% state');
+  const dir = join(tempFolder(t), 'a #1 100% state');
   mkdirSync(dir);
   assert.equal(
     settingsOf(t, { state: dir }).userknownhostsfile?.replaceAll('%%', '%'),
@@ -148,11 +142,11 @@ test('a path that ssh cannot be told of is refused', () => {
 const LIMIT = 104 - 1 - 17;
 
 const controlPathOf = (t: TestContext, paths: StatePaths, options: SshOptions): string | undefined =>
-  understood(folder(t), renderSshConfig(plan, paths, { userConfig: '/nonexistent', ...options }), 'n2')
+  understood(tempFolder(t), renderSshConfig(plan, paths, { userConfig: '/nonexistent', ...options }), 'n2')
     .controlpath;
 
 test('the path of a shared connection is short enough wherever the state is', { skip }, t => {
-  const runtime = folder(t);
+  const runtime = tempFolder(t);
   const deep = `/${'deep/'.repeat(30)}`;
   const short = controlPathOf(t, statePaths('/s'), {});
   assert.match(short ?? '', /^\/s\/ssh\//);
@@ -165,11 +159,11 @@ test('the path of a shared connection is short enough wherever the state is', { 
 });
 
 test('two states, and two users at one machine, never share a connection', { skip }, t => {
-  const runtime = folder(t);
+  const runtime = tempFolder(t);
   const deep = (name: string) => statePaths(`/${'deep/'.repeat(30)}${name}`);
   const one = controlPathOf(t, deep('one'), { runtimeDir: runtime });
   assert.notEqual(one, controlPathOf(t, deep('two'), { runtimeDir: runtime }));
-  const dir = folder(t);
+  const dir = tempFolder(t);
   const text = renderSshConfig(plan, statePaths('/s'));
   assert.notEqual(understood(dir, text, 'n2').controlpath, understood(dir, text, 'root@n2').controlpath);
 });
@@ -179,10 +173,10 @@ test('a directory in /tmp that is not ours, or a link, is not used for connectio
   const dir =
     /test -O (\S+)/.exec(renderSshConfig(plan, paths, { runtimeDir: '/nonexistent' }))?.[1] ??
     assert.fail('no guard');
-  symlinkSync(folder(t), dir);
+  symlinkSync(tempFolder(t), dir);
   t.after(() => rmSync(dir, { force: true }));
   const settings = understood(
-    folder(t),
+    tempFolder(t),
     renderSshConfig(plan, paths, { runtimeDir: '/nonexistent', userConfig: '/nonexistent' }),
     'n2',
   );
@@ -191,7 +185,7 @@ test('a directory in /tmp that is not ours, or a link, is not used for connectio
 
 test('without a plan the file still reads, and knows no machine', { skip }, t => {
   const settings = understood(
-    folder(t),
+    tempFolder(t),
     renderSshConfig(null, statePaths('/s'), { userConfig: '/nonexistent' }),
     'n1',
   );

@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { relocate } from './relocate.ts';
 
 test('scripts and settings name the folder that they are in now, and nothing else changes', async t => {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-relocate-'));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder(t);
   mkdirSync(join(folder, 'bin'));
   const [script, other] = [join(folder, 'bin', 'kubectl'), join(folder, 'data')];
   writeFileSync(script, 'ssh -F "/tmp/bücher/ssh/config" /tmp/bücher /tmp/bücher-2/x\n', { mode: 0o755 });
@@ -23,8 +22,7 @@ test('scripts and settings name the folder that they are in now, and nothing els
 });
 
 test('a checkout and the state folder in it each go to their own new place', async t => {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-relocate-'));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder(t);
   const file = join(folder, 'greeting');
   writeFileSync(file, '/a (1) /a (1)/.kfs/pki /a (1)/.kfs-2 /etc/a (1)\n');
   await relocate([file], { '/a (1)': '/b', '/a (1)/.kfs': '/a (1)/state' });

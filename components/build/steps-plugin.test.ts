@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { markdownToHtml, mdxToJs } from 'satteri';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { compileChapter } from '../../runner/book/chapter.ts';
 import { stepsPlugin } from './steps-plugin.ts';
 
-const book = mkdtempSync(join(tmpdir(), 'kfs-site-'));
-after(() => rmSync(book, { recursive: true }));
+const book = tempFolder();
 mkdirSync(join(book, 'content'));
 
 /** The site's own processor, without the code frames. */

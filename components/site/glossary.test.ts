@@ -1,16 +1,15 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { mdxToJs } from 'satteri';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { findTerm } from '../../runner/book/glossary.ts';
 import { glossaryOf } from './glossary.ts';
 import { normalBase, siteSettings } from './settings.ts';
 import { termsPlugin } from './terms.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'kfs-glossary-'));
-after(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 
 function bookWith(yaml: string) {
   mkdirSync(join(folder, 'content', 'docs'), { recursive: true });

@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { firstRun, untilFailure } from './book-run.ts';
 
 test('the first step that was run is the first that the report does not call restored', t => {
-  const state = mkdtempSync(join(tmpdir(), 'kfs-report-'));
-  t.after(() => rmSync(state, { recursive: true }));
+  const state = tempFolder(t);
   const restored = '<testcase name="one"><skipped message="restored: nothing has changed"/></testcase>\n';
   writeFileSync(
     join(state, 'junit.xml'),

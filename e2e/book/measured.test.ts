@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { longApiPauses, MEASURING, measuredIn } from './measured.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'kfs-measured-'));
-after(() => rmSync(folder, { recursive: true }));
+const folder = tempFolder();
 
 const step = (output: string) => ({ digest: 'd', durationMs: 1, subject: 'n1', output });
 

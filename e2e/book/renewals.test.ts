@@ -2,13 +2,14 @@
  * While the workstation is off, the cluster's DHCP server shares its machine and its port with the dnsmasq that starts
  * new machines. Both run here, the first with the book's settings, command line, and capabilities.
  */
+
 import assert from 'node:assert/strict';
-import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { ensurePackages } from '../../base/host-packages.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { dhcpConfig } from '../../cluster/install/pxe/proxy.ts';
 import { environmentFor } from '../../cluster/plan/environment.ts';
 import { parsePlan } from '../../cluster/plan/load.ts';
@@ -35,8 +36,7 @@ test('every device, also the workstation, can renew its address at the address t
     { package: 'dnsmasq-base', why: 'gives leases', probe: 'dnsmasq' },
     { package: 'nftables', why: "loads the book's rules", probe: 'nft' },
   ]);
-  const cwd = mkdtempSync(join(tmpdir(), 'kfs-renewals-'));
-  t.after(() => rmSync(cwd, { recursive: true }));
+  const cwd = tempFolder(t);
   chmodSync(cwd, 0o755);
   const { steps } = await compileBook(CHECKOUT);
   const text = ['dhcp-workstation', 'dhcp-reservations', 'dhcp-server']

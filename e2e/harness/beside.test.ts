@@ -1,15 +1,11 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { beginBeside } from './beside.ts';
 
-function logOf(t: TestContext): string {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-beside-'));
-  t.after(() => rmSync(folder, { recursive: true }));
-  return join(folder, 'log');
-}
+const logOf = (t: TestContext): string => join(tempFolder(t), 'log');
 
 test('a suite beside the others tells what it has counted, and its output is kept', async t => {
   const log = logOf(t);

@@ -1,9 +1,9 @@
 /** The chapter on public certificates with the real lego, Pebble, Knot, API server, and Traefik. */
+
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import {
   credentialsFor,
   directoryUrl,
@@ -59,8 +59,7 @@ before=
 `;
 
 test('lego gets, renews, and revokes the certificate of both kinds of route, and a failure costs nothing', async t => {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-acme-'));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder(t);
   const names = { folder: join(folder, 'knot'), address: ADDRESS, port: 53 };
   const env = {
     ...DOOR_ENV,

@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { Search } from './search.ts';
 
 test('a secret is found as bytes and as text, in a folder and in a file, by its name and the name of the file', t => {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-search-'));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder(t);
   const [first, second, third] = [randomBytes(32), randomBytes(32), randomBytes(32)];
   const search = new Search(
     [

@@ -1,10 +1,10 @@
 /** A journal that the first edition wrote, before its chapters became several pages: whoever pulls this one continues from there. */
 
 import assert from 'node:assert/strict';
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { compileBook } from '../book/compile.ts';
@@ -16,8 +16,7 @@ import { readTranscript } from './transcript.ts';
 const LEFT = join(import.meta.dirname, 'testing', 'first-edition');
 
 test('a reader in the middle of the first edition sees the same progress in this one', async t => {
-  const paths = statePaths(mkdtempSync(join(tmpdir(), 'kfs-first-edition-')));
-  t.after(() => rmSync(paths.root, { recursive: true }));
+  const paths = statePaths(tempFolder(t));
   cpSync(LEFT, join(paths.root, 'journal'), { recursive: true });
   cpSync(join(LEFT, 'cluster.yaml'), paths.plan);
 

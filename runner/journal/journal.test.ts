@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { type TestContext, test } from 'node:test';
 import { KfsError } from '../../base/errors.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import type { JournalEvent } from '../events.ts';
 import { type StatePaths, statePaths } from '../state.ts';
 import { type Journal, openJournal } from './journal.ts';
@@ -22,11 +22,7 @@ const big = (run: string): JournalEvent => ({
   reason: 'x'.repeat(5000),
 });
 
-function stateDir(t: TestContext): StatePaths {
-  const dir = mkdtempSync(join(tmpdir(), 'kfs-journal-'));
-  t.after(() => rmSync(dir, { recursive: true, force: true }));
-  return statePaths(dir);
-}
+const stateDir = (t: TestContext): StatePaths => statePaths(tempFolder(t));
 
 function open(t: TestContext, paths: StatePaths): Journal {
   const journal = openJournal(paths);

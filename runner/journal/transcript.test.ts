@@ -1,18 +1,9 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import {
-  appendFileSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  truncateSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { appendFileSync, mkdirSync, readFileSync, symlinkSync, truncateSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
 import { KfsError } from '../../base/errors.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { type StatePaths, statePaths } from '../state.ts';
 import { asciicast } from './asciicast.ts';
 import { rawFile, readTiming, readTranscript, TranscriptWriter, timingFile } from './transcript.ts';
@@ -20,8 +11,7 @@ import { rawFile, readTiming, readTranscript, TranscriptWriter, timingFile } fro
 const HEADER = { startedAt: Date.now(), columns: 100, rows: 30 };
 
 function stateDir(t: TestContext): StatePaths {
-  const dir = mkdtempSync(join(tmpdir(), 'kfs-transcript-'));
-  t.after(() => rmSync(dir, { recursive: true, force: true }));
+  const dir = tempFolder(t);
   const paths = statePaths(dir);
   mkdirSync(paths.transcripts, { recursive: true });
   return paths;

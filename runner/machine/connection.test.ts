@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, it } from 'node:test';
+import { it } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { SshCarrier } from './connection.ts';
 
-const dir = mkdtempSync(join(tmpdir(), 'kfs-connection-'));
-after(() => rmSync(dir, { recursive: true }));
+const dir = tempFolder();
 
 /** An ssh client that notes when it was started, in milliseconds, and is refused with these words. */
 function refused(words: string): { program: string; started: () => number[] } {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { packProject } from './pack-project.ts';
 
 const PROJECT = {
@@ -15,8 +15,7 @@ const PROJECT = {
 
 for (const git of [true, false]) {
   test(`${git ? 'with' : 'without'} git, the archive unpacks to a checkout, and leaves out the reader’s keys`, async t => {
-    const folder = mkdtempSync(join(tmpdir(), 'kfs-pack-'));
-    t.after(() => rmSync(folder, { recursive: true, force: true }));
+    const folder = tempFolder(t);
     const root = join(folder, 'project');
     for (const [name, text] of Object.entries({ ...PROJECT, 'my-state/pki/ca.key': 'secret' })) {
       mkdirSync(dirname(join(root, name)), { recursive: true });

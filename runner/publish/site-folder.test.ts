@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
-import { existsSync, lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, lstatSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { replaceFile } from '../../base/replace-file.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { placeSite, refuseForeign } from './site-folder.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'kfs-site-folder-'));
-after(() => rmSync(root, { recursive: true }));
+const root = tempFolder();
 
 function folderWith(files: Record<string, string>, folder = mkdtempSync(join(root, 'a'))): string {
   for (const [name, text] of Object.entries(files)) replaceFile(join(folder, name), text);

@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { KfsError } from '../../base/errors.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { ignitionOf, writeConfig } from './config.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'kfs-config-'));
-after(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 const file = (name: string, text: string | Buffer) => {
   writeFileSync(join(folder, name), text);
   return join(folder, name);

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { CheckpointStore } from '../../../lab/checkpoints/states.ts';
 import { proposePlan } from '../../../lab/spec.ts';
 import { compileBook } from '../../../runner/book/compile.ts';
@@ -12,8 +12,7 @@ import { ChapterCheckpoints } from './chapters.ts';
 import { chapterEnds } from './keys.ts';
 import { digestOfProgram } from './program.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'kfs-chapters-'));
-after(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 
 test('a run begins at no state that is patched or whose certificates are due, however well it fits', async () => {
   const paths = statePaths(join(folder, 'state'));

@@ -1,15 +1,12 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { Welcomes } from './welcome.ts';
 
 const HOUR_MS = 3_600_000;
 
 async function welcomeFor(t: TestContext, count: number): Promise<Welcomes> {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-welcome-'));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder(t);
   const welcomes = new Welcomes(folder);
   await welcomes.begin(count, new Date(Date.now() + HOUR_MS));
   return welcomes;

@@ -1,9 +1,10 @@
 /** The data that each release has stored, as its own programs wrote it. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { execaSync } from 'execa';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { type StatePaths, statePaths } from '../../../runner/state.ts';
 
 export const RELEASES = [
@@ -18,8 +19,7 @@ export const frozen = (release: string, name: string): string => join(import.met
 
 /** `.kfs` in a new directory, with a lab's plan, its keys, and the saved state `keys`. */
 export function thaw(t: TestContext, release = RELEASES.at(-1)!): StatePaths {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-release-'));
-  t.after(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = tempFolder(t);
   const paths = statePaths(join(folder, '.kfs'));
   mkdirSync(paths.root, { mode: 0o700 });
   execaSync('tar', ['--extract', '--no-same-owner', '--file', frozen(release, 'state.tar.xz')], {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { compileBook } from '../../../runner/book/compile.ts';
 import { CHECKOUT } from '../../../runner/state.ts';
 import { type Benchmark, choose, readBenchmark, scriptOf } from './controls.ts';
@@ -28,8 +28,7 @@ const SECTIONS: [string, number][] = [
   ['5.6', 4],
 ];
 
-const folder = mkdtempSync(join(tmpdir(), 'kfs-cis-'));
-after(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 
 const benchmark = readBenchmark(CHECKOUT) as Benchmark;
 const { functions } = benchmark;

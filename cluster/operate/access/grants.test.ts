@@ -1,10 +1,11 @@
 /** What a grant leaves behind when a request fails. `e2e/living/second-person.ts` tests the rest with an API server. */
+
 import assert from 'node:assert/strict';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { replaceFile } from '../../../base/replace-file.ts';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { statePaths } from '../../../runner/state.ts';
 import { bookKubectl, type Kubectl } from '../../kubernetes/kubectl.ts';
 import { parsePlan } from '../../plan/load.ts';
@@ -12,8 +13,7 @@ import { ONE } from '../../plan/testing/plans.ts';
 import { grant } from './grants.ts';
 import { readRequest } from './request.ts';
 
-const paths = statePaths(mkdtempSync(join(tmpdir(), 'kfs-grants-')));
-after(() => rmSync(paths.root, { recursive: true }));
+const paths = statePaths(tempFolder());
 replaceFile(join(paths.pki, 'kubernetes/ca.crt'), 'CA');
 const file = join(paths.root, 'given');
 

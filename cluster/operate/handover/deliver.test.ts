@@ -1,9 +1,10 @@
 /** Real archives, into a folder of this host. */
+
 import assert from 'node:assert/strict';
-import { linkSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { linkSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { statePaths } from '../../../runner/state.ts';
 import { formatSums } from '../../../software/sums.ts';
 import { INDEX, softwareBundle } from './bundles.ts';
@@ -21,8 +22,7 @@ class Here extends Remote {
 
 /** The mirror's list names a file that is larger than any pipe, and one that isn't there yet. */
 async function mirrorAndCluster(t: TestContext) {
-  const root = mkdtempSync(join(tmpdir(), 'kfs-deliver-'));
-  t.after(() => rmSync(root, { recursive: true, force: true }));
+  const root = tempFolder(t);
   const [mirror, shared] = [join(root, 'mirror'), join(root, 'shared')];
   mkdirSync(mirror);
   writeFileSync(join(mirror, 'large'), Buffer.alloc(2 ** 24));

@@ -1,15 +1,13 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { CHECKOUT } from '../../../runner/state.ts';
 import { programFiles } from './program-files.ts';
 
 test('the files of the program run a step of the book where nothing else of the project is', t => {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-program-'));
-  t.after(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = tempFolder(t);
   const pack = ['--create', '--dereference', `--directory=${CHECKOUT}`, '--files-from=-'];
   const packed = execFileSync('tar', pack, { input: programFiles().join('\n'), maxBuffer: 2 ** 30 });
   execFileSync('tar', ['--extract', `--directory=${folder}`], { input: packed });

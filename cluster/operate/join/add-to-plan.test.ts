@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { statePaths } from '../../../runner/state.ts';
 import { loadPlan } from '../../plan/load.ts';
 import { ONE } from '../../plan/testing/plans.ts';
@@ -14,8 +14,7 @@ process.once('message', paths => { for (let n = 0; n < 10; n++) addToPlan(paths,
 process.send('ready');`;
 
 test('two processes that add at once lose no machine, even if one reaches the plan through a link', async t => {
-  const dir = mkdtempSync(join(tmpdir(), 'kfs-test-'));
-  t.after(() => rmSync(dir, { recursive: true }));
+  const dir = tempFolder(t);
   const paths = statePaths(dir);
   writeFileSync(paths.plan, `${ONE}    power: lab\n`);
   const plans = [paths.plan, join(dir, 'link.yaml')] as const;

@@ -1,10 +1,11 @@
 /** A machine that nobody has described joins a real plan; only the steps that make its config are left out. */
+
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { proposePlan } from '../../../lab/spec.ts';
 import { statePaths } from '../../../runner/state.ts';
 import { Armings } from '../../install/arming.ts';
@@ -20,8 +21,7 @@ const disk = (name: string, state = 'empty') => `disk /dev/${name} 21474836480 5
 const description = (mac: string, ...disks: string[]) => [`card ${mac}`, ...disks].join('\n');
 
 function workstation(t: TestContext) {
-  const root = mkdtempSync(join(tmpdir(), 'kfs-enrollment-'));
-  t.after(() => rmSync(root, { recursive: true, force: true }));
+  const root = tempFolder(t);
   const paths = statePaths(root);
   const configs = join(root, 'os');
   mkdirSync(configs);

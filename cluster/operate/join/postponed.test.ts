@@ -1,13 +1,11 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { Postponed } from './postponed.ts';
 
 test('a step that is missed twice is noted once, and each machine catches up by itself', async t => {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-postponed-'));
-  t.after(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = tempFolder(t);
   const postponed = new Postponed(join(folder, 'install'));
   const [first, second] = [
     { step: 'list', subject: 'n1' },

@@ -1,9 +1,8 @@
 /** The real book's procedures, without machines. */
+
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { compileBook } from '../../../runner/book/compile.ts';
 import { NEVER_STARTED } from '../../../runner/run/attempt/never-started.ts';
 import { testPlan } from '../../../runner/run/testing/book.ts';
@@ -111,8 +110,7 @@ test("a renewal has every step that delivers a certificate, but none that the re
 });
 
 test('an interrupted procedure goes on only within a day, and only with the same backup or machine', t => {
-  const paths = statePaths(mkdtempSync(join(tmpdir(), 'kfs-procedure-')));
-  t.after(() => rmSync(paths.root, { recursive: true }));
+  const paths = statePaths(tempFolder(t));
   const open = () => new ProcedureProgress(paths, 'restore-etcd');
   open().begin('abc').add('restore-etcd-needed n1');
   const goesOn = (about: string, hours: number) =>

@@ -1,14 +1,12 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { proposePlan } from '../../../lab/spec.ts';
 import { statePaths } from '../../../runner/state.ts';
 import { newTarget, noteTarget, useTarget } from './new-keys.ts';
 
-const paths = statePaths(mkdtempSync(join(tmpdir(), 'kfs-new-keys-')));
-after(() => rmSync(paths.root, { recursive: true }));
+const paths = statePaths(tempFolder());
 
 function following(target: string, named?: string): string {
   writeFileSync(paths.plan, `${proposePlan(1, 'uml', 'nowhere')}backup: { target: '${target}' }\n`);

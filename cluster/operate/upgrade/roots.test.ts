@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { IMAGE_PATH } from '../../../software/os-image/place.ts';
 import { assertDecided, assertFits, assertRecent, lookAtRoot, packageChanges } from './roots.ts';
 
@@ -47,8 +47,7 @@ test('a machine in its trial is left alone', async () => {
 });
 
 test('an image that is older than 30 days, or has no date, is refused', t => {
-  const mirror = mkdtempSync(join(tmpdir(), 'kfs-mirror-'));
-  t.after(() => rmSync(mirror, { recursive: true }));
+  const mirror = tempFolder(t);
   mkdirSync(join(mirror, IMAGE_PATH), { recursive: true });
   assert.throws(() => assertRecent(mirror), { message: /earlier edition/, next: 'kfs image build --fresh' });
   writeFileSync(join(mirror, IMAGE_PATH, 'packages.date'), '2027-01-01\n');

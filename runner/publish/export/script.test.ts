@@ -1,16 +1,15 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { renderEnv } from '../../../cluster/plan/environment.ts';
 import { compileChapter } from '../../book/chapter.ts';
 import type { Step } from '../../book/manifest.ts';
 import { exportChapter, hereDocument } from './script.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'kfs-export-'));
-after(() => rmSync(root, { recursive: true }));
+const root = tempFolder();
 let number = 0;
 
 /** A host with a home of its own, to run scripts of one chapter on again and again. */

@@ -1,16 +1,15 @@
 import assert from 'node:assert/strict';
-import { copyFileSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { compileBook } from '../../book/compile.ts';
 import { bookFolder, step } from '../../book/testing/books.ts';
 import { exportChapter } from './script.ts';
 import { writeScripts } from './write.ts';
 
 test("scripts of an earlier plan are renamed or reported, and a person's own files stay", async t => {
-  const dir = mkdtempSync(join(tmpdir(), 'kfs-test-'));
-  t.after(() => rmSync(dir, { recursive: true }));
+  const dir = tempFolder(t);
   const page = `---\ntitle: One\n---\n\n## Do it\n\n${step('make', 'x', 'on="all"')}`;
   const { chapters, steps } = await compileBook(bookFolder(t, { 'content/docs/1/1-one.mdx': page }));
   const scriptsFor =

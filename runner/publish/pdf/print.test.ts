@@ -3,12 +3,12 @@
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
+import { before, test } from 'node:test';
 import { promisify } from 'node:util';
 import { missingPackages } from '../../../base/host-packages.ts';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { CHECKOUT } from '../../state.ts';
 import { PRINTER_PACKAGES } from './chromium.ts';
 
@@ -69,8 +69,7 @@ Arrived. ${'A <Term>quorum</Term>. '.repeat(60)}
 `,
 };
 
-const folder = mkdtempSync(join(tmpdir(), 'kfs-print-'));
-after(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 const desk = join(folder, 'desk');
 const pdf = join(desk, 'a-book-printed.pdf');
 const argv = [KFS, 'build', '--book', join(folder, 'book'), '--pdf'];

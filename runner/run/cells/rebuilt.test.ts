@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { before, test } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import { CLUSTER_VARIABLES, WORKSTATION_VARIABLES } from '../../../cluster/plan/variables.ts';
 import { compileBook } from '../../book/compile.ts';
@@ -129,8 +129,7 @@ for (const step of ['etcd', 'base-containerd', 'base-registry', 'control', 'node
   name => `${name}-programs`,
 ))
   test(`the check of ${step} fails when one of its programs is another build than the list says`, t => {
-    const machine = mkdtempSync(join(tmpdir(), 'kfs-rebuilt-'));
-    t.after(() => rmSync(machine, { recursive: true }));
+    const machine = tempFolder(t);
     for (const place of PLACES) mkdirSync(join(machine, place), { recursive: true });
     const { text } = book.steps.find(({ id }) => id === step)!.check!;
     const check = PLACES.reduce((script, place) => script.replaceAll(place, join(machine, place)), text);

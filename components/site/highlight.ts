@@ -43,13 +43,29 @@ async function color(context: ExpressiveCodeHookContext): Promise<void> {
   const { code, language } = context.codeBlock;
   // Shiki would change the text of `ansi`, and a new block would drop a blank first line.
   if (language === 'ansi' || code.startsWith('\n')) return shiki.hooks?.performSyntaxAnalysis?.(context);
-  const lines = await remember([SETTINGS, language, code], async () => {
+  const { styles, lines } = await remember([SETTINGS, language, code], async () => {
     const codeBlock = new ExpressiveCodeBlock({ code, language });
     await shiki.hooks?.performSyntaxAnalysis?.({ ...context, codeBlock });
-    return codeBlock.getLines().map(line => line.getAnnotations().map(style => ({ ...style })));
+    return packed(codeBlock);
   });
   for (const [at, line] of context.codeBlock.getLines().entries())
-    for (const style of lines[at] ?? []) line.addAnnotation(new InlineStyleAnnotation(style));
+    for (const [style, columnStart, columnEnd] of lines[at] ?? [])
+      line.addAnnotation(
+        new InlineStyleAnnotation({ ...styles[style], inlineRange: { columnStart, columnEnd } }),
+      );
+}
+
+/** A block has thousands of ranges, but few styles. */
+function packed(codeBlock: ExpressiveCodeBlock) {
+  const numbers = new Map<string, number>();
+  const lines = codeBlock.getLines().map(line =>
+    line.getAnnotations().map(({ inlineRange, ...style }): [number, number, number] => {
+      const key = JSON.stringify(style);
+      if (!numbers.has(key)) numbers.set(key, numbers.size);
+      return [numbers.get(key)!, inlineRange!.columnStart, inlineRange!.columnEnd];
+    }),
+  );
+  return { styles: [...numbers.keys()].map(key => JSON.parse(key) as object), lines };
 }
 
 type Layer = Traced & { language: Language };

@@ -20,7 +20,6 @@ import { defaultFiles } from './components/site/default-files.ts';
 import { glossaryOf } from './components/site/glossary.ts';
 import { inlineCode } from './components/site/inline-code.ts';
 import { loopbackPorts } from './components/site/loopback.ts';
-import { movedAnchors, readReleased, stepAddresses } from './components/site/moved.ts';
 import { notFoundPage } from './components/site/not-found.ts';
 import { openedPorts } from './components/site/opened-ports.ts';
 import { shownOutline } from './components/site/outline.ts';
@@ -46,7 +45,6 @@ const shown = {
   outline,
   digest: read.manifest.digest,
   cover: coverOf(read.manifest, readRecord(site.book)),
-  moved: { ...movedAnchors(read, readReleased(site.book)).moved, '*': stepAddresses(read) },
   routes: (read.manifest.routes ?? []).map(({ steps: _steps, ...route }) => route),
   troubles: troublesIn(read.manifest),
   glossary,

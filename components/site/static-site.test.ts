@@ -208,19 +208,6 @@ test('the search finds the page that teaches a standard term among its first thr
   await page.close();
 });
 
-test('a link to a section that is on another page of its chapter now leads there', {
-  skip: noBrowser,
-}, async () => {
-  const page = await open(`${BASE}one-machine/ceph/#step-ceph-osd`);
-  await page.waitForURL(`**${BASE}one-machine/ceph-disks/#step-ceph-osd`);
-  assert.ok(await page.locator('#step-ceph-osd').isVisible());
-  for (const [old, step] of [['scale-out-drills/#drill-ledger-stop', 'drill-ledger-stop']]) {
-    await page.goto(new URL(`${BASE}many-machines/${old}`, page.url()).href, { waitUntil: 'commit' });
-    await page.locator(`#step-${step}`).waitFor();
-  }
-  await page.close();
-});
-
 test('a page fetches at most 50 KB of compressed script', { skip: noBrowser }, async () => {
   const page = await (browser as Browser).newPage();
   let bytes = 0;

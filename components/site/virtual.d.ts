@@ -2,8 +2,6 @@ declare module 'virtual:book' {
   export const outline: import('./outline.ts').ShownOutline;
   /** Of all steps, as these pages show them. */
   export const digest: string;
-  /** Where a page sends whoever asks it for an anchor that it no longer has. */
-  export const moved: import('./moved.ts').MovedAnchors;
   export const cover: import('./cover.ts').CoverFacts;
   export const routes: Omit<import('../../runner/book/manifest.ts').Route, 'steps'>[];
   export const troubles: import('./troubles.ts').Troubles;

@@ -9,7 +9,7 @@ import { join, sep } from 'node:path';
 import type { CompiledChapter } from './chapter.ts';
 import { type CompiledBook, readBook } from './compile.ts';
 import { type Finding, sortFindings } from './finding.ts';
-import { type GlossaryTerm, readGlossary, termId } from './glossary.ts';
+import { type GlossaryTerm, readGlossary } from './glossary.ts';
 import { placeNotes } from './notes.ts';
 import { pagesOf } from './outline.ts';
 import { isRead } from './parse.ts';
@@ -125,7 +125,7 @@ async function readSite(dir: string, book: CompiledBook, glossary: GlossaryTerm[
       .filter(page => page.file === undefined)
       .map(page => page.slug),
     files: await filesBelow(join(dir, 'public')),
-    anchors: { 'appendices/glossary': glossary.flatMap(({ id, also }) => [id, ...also.map(termId)]) },
+    anchors: { 'appendices/glossary': glossary.map(({ id }) => id) },
   };
 }
 

@@ -10,6 +10,7 @@ import {
   InlineStyleAnnotation,
   pluginShiki,
 } from '@astrojs/starlight/expressive-code';
+import { z } from 'zod';
 import { embeddedIn, type Language, received, type Traced } from '../../runner/book/shell/embedded.ts';
 import { containerCommandsIn } from '../../runner/book/shell/inner-programs.ts';
 import { codeThemes } from './code-theme.ts';
@@ -34,7 +35,12 @@ export const highlight: ExpressiveCodePlugin = {
   },
 };
 
-const remember = rememberIn(process.env.KFS_SITE_COLORS);
+const colors = z.object({
+  styles: z.array(z.looseObject({})),
+  /** For each line, its ranges: the number of a style, the first column, and the end. */
+  lines: z.array(z.array(z.tuple([z.number(), z.number(), z.number()]))),
+});
+const remember = rememberIn(process.env.KFS_SITE_COLORS, colors);
 /** Shiki's version is no part of it, because installing the packages deletes the file. */
 const SETTINGS = hash('sha256', JSON.stringify([codeThemes, grammars]));
 
@@ -56,7 +62,7 @@ async function color(context: ExpressiveCodeHookContext): Promise<void> {
 }
 
 /** A block has thousands of ranges, but few styles. */
-function packed(codeBlock: ExpressiveCodeBlock) {
+function packed(codeBlock: ExpressiveCodeBlock): z.infer<typeof colors> {
   const numbers = new Map<string, number>();
   const lines = codeBlock.getLines().map(line =>
     line.getAnnotations().map(({ inlineRange, ...style }): [number, number, number] => {
@@ -65,7 +71,7 @@ function packed(codeBlock: ExpressiveCodeBlock) {
       return [numbers.get(key)!, inlineRange!.columnStart, inlineRange!.columnEnd];
     }),
   );
-  return { styles: [...numbers.keys()].map(key => JSON.parse(key) as object), lines };
+  return { styles: [...numbers.keys()].map(key => JSON.parse(key)), lines };
 }
 
 type Layer = Traced & { language: Language };

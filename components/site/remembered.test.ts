@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { z } from 'zod';
 import { rememberIn } from './remembered.ts';
 
 test('a later build repeats only the work whose input is new, or whose line was cut off', async t => {
@@ -10,7 +11,7 @@ test('a later build repeats only the work whose input is new, or whose line was 
   t.after(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'results');
   const build = async (...inputs: string[]) => {
-    const remember = rememberIn(file);
+    const remember = rememberIn(file, z.array(z.unknown()));
     const worked: string[] = [];
     for (const input of inputs) {
       const work = async () => [worked.push(input) && `${input}\n`];

@@ -6,8 +6,8 @@ import { fromHome } from '../base/home.ts';
 /** Options before the command that have their value in a word of its own. */
 export const VALUED = ['--state', '--plan', '--book'];
 
-/** Words of ours behind `kfs lab ssh` and `kfs lab exec`; what follows belongs to the machine, or to the command. */
-const OURS: Record<string, number> = { ssh: 1, exec: 0 };
+/** How many words these commands have themselves. What follows belongs to the machine, or to another program. */
+const OURS: Record<string, number> = { 'lab ssh': 3, 'lab exec': 2, shell: 1 };
 
 /** Words that are not another program's. */
 export const ownWords = (argv: string[]): string[] => argv.slice(0, endOfOurs(argv));
@@ -37,8 +37,7 @@ function endOfOurs(argv: string[]): number {
       if (VALUED.includes(word)) at++;
       continue;
     }
-    const ours = words[0] === 'lab' ? OURS[words[1] ?? ''] : undefined;
-    if (ours !== undefined && words.length === 2 + ours) return at;
+    if (words.length === OURS[words.slice(0, 2).join(' ')]) return at;
     words.push(word);
   }
   return argv.length;

@@ -27,6 +27,7 @@ const GROUPS = {
     install: 'install machines over the network, once each time you arm one',
   },
   'Operate the cluster:': {
+    shell: "open a shell with kubectl and the book's other commands",
     kubeconfig: 'write a kubeconfig for yourself, or for somebody else',
     backup: "list, start, and check the cluster's backups",
     restore: 'restore a file, PVC, database, namespace, etcd, or the cluster',

@@ -128,7 +128,9 @@ export class Series {
         if (!cells.some(cell => keyOf(cell) === keyOf(result)) && shown.open.add(keyOf(result))) info.total++;
         count(shown, result);
       }
-      if (leftOut) shown.info.note = leftOut;
+      const earlier = results.filter(({ fromJournal }) => fromJournal).length;
+      const known = earlier > 0 && `${earlier} of them passed earlier, according to the journal.`;
+      if (known || leftOut) shown.info.note = [known, leftOut].filter(Boolean).join(' ');
       return { results, stopped: signal.aborted };
     } catch (error) {
       shown.info.note = describe(error).message;

@@ -38,6 +38,7 @@ procedures:
   replace-disk: [disk-forget, ceph-osd-former, ceph-osd, ceph-osd-key, disk-copies]
   shutdown: [shutdown-all]
 # The ways through the book. With `has`, a route leaves out all drills, and the lessons of pages that aren't in `lessons`.
+# Unless it ends at `to`, it also has the required steps of the other chapters that the plan switches on.
 # Its time is the sum of its pages' times, or `allow`. The lab runs a route with `lab` by itself, without read-only steps.
 routes:
   - name: see-it-work
@@ -57,6 +58,7 @@ routes:
       [before, one-machine, living-with-it/backups, living-with-it/restoring, living-with-it/alerts,
        living-with-it/applications, living-with-it/restoring-etcd, living-with-it/restoring-everything,
        living-with-it/renewal, living-with-it/shutdown, living-with-it/upgrades, living-with-it/the-year]
+    without: [many-machines/scale-out-gone, many-machines/zero-touch-away]
     needs: [backup, alerts]
     lessons: [one-machine/proof-debugging, living-with-it/applications-news]
   - name: everything

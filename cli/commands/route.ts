@@ -9,7 +9,8 @@ import { printResult } from '../terminal/result.ts';
 const HELP = `
 The route decides what kfs run and kfs status mean without a name, and where
 Continue leads on the pages. You can change to a longer route at any time.
-Nothing that you have done is lost.`;
+Nothing that you have done is lost. On any route, kfs run also sets up the
+optional chapters that your plan names.`;
 
 export function register(cli: Command): void {
   cli

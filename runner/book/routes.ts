@@ -8,6 +8,10 @@ import type { Settings } from './schema.ts';
 
 type Contents = Pick<Manifest, 'parts' | 'chapters' | 'steps'>;
 
+/** Sets up something that a plan can ask for. */
+export const isFeature = (step: Step): boolean =>
+  step.when !== undefined && step.kind !== 'show' && !step.asked && !leavesOut('route', step);
+
 export function routeOf(written: NonNullable<Settings['routes']>[number], book: Contents): Route {
   const { name, title, about, lab, has, without, lessons, needs, to, ending, allow = '' } = written;
   const end = book.steps.findIndex(({ id }) => id === to) + 1 || undefined;
@@ -15,9 +19,11 @@ export function routeOf(written: NonNullable<Settings['routes']>[number], book: 
   const isLeftOut = (step: Step) =>
     has !== undefined &&
     (lessons.includes(step.page) ? step.drill : leavesOut('route', step) || (lab && step.kind === 'show'));
+  const isRead = isNamed(book, has ?? []);
+  // The plan decides what the cluster has, so a route that goes to the end has the work of the other chapters, too.
   const steps = book.steps
     .slice(0, end)
-    .filter(isNamed(book, has ?? []))
+    .filter(step => isRead(step) || (end === undefined && isFeature(step)))
     .filter(step => step.id === to || !(isLeftOut(step) || without.includes(step.page)));
   const used = new Set(steps.map(({ page }) => page));
   const pages = book.chapters

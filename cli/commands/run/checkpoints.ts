@@ -48,7 +48,7 @@ export async function restoreIfUnchanged(
   say(
     paint('dim', `restored the machines to the end of ${end.title} in ${duration(performance.now() - from)}`),
   );
-  const chosen = chosenSteps(now.manifest(), selection).map(({ id }) => id);
+  const chosen = chosenSteps(now.manifest(), selection, plan).map(({ id }) => id);
   const next = chosen.find(id => !done.has(id));
   return {
     runner: now,

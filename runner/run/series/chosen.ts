@@ -1,13 +1,18 @@
-/** Which steps of the book a selection names, whatever their state and the plan. */
+/** Which steps of the book a selection names, whatever their state. Only a route depends on the plan. */
 
 import { KfsError } from '../../../base/errors.ts';
 import type { Manifest, Step } from '../../book/manifest.ts';
 import { isNamed } from '../../book/named.ts';
-import { routeNamed } from '../../book/routes.ts';
+import type { Plan } from '../../plan.ts';
 import type { Selection } from '../runner.ts';
+import { stepsOfRoute } from './route-steps.ts';
 
 /** In the book's order. Throws step-unknown for a name that the book does not have. */
-export function chosenSteps(manifest: Manifest, { what, from, to, route }: Selection): Step[] {
+export function chosenSteps(
+  manifest: Manifest,
+  { what, from, to, route }: Selection,
+  plan: Plan | null = null,
+): Step[] {
   const { steps } = manifest;
   for (const name of what) spanOf(manifest, name);
   const begin = from === undefined ? undefined : spanOf(manifest, from);
@@ -20,7 +25,7 @@ export function chosenSteps(manifest: Manifest, { what, from, to, route }: Selec
   return steps
     .slice(begin?.first, end?.next)
     .filter(isNamed(manifest, what))
-    .filter(isNamed(manifest, route === undefined ? [] : routeNamed(manifest, route).steps));
+    .filter(isNamed(manifest, route === undefined ? [] : stepsOfRoute(manifest, route, plan)));
 }
 
 interface Span {

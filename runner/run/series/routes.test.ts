@@ -2,10 +2,14 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import type { Plan } from '../../../cluster/plan/plan.ts';
+import type { Plan, Role } from '../../../cluster/plan/plan.ts';
 import { undecidedIn } from '../../../cluster/plan/safeguards.ts';
 import { compileBook } from '../../book/compile.ts';
-import { routeNamed } from '../../book/routes.ts';
+import { leavesOut } from '../../book/left-out.ts';
+import type { Condition, Step } from '../../book/manifest.ts';
+import { stepById } from '../../book/order.ts';
+import { isFeature, routeNamed } from '../../book/routes.ts';
+import { isComplete } from '../../events.ts';
 import { standingOf } from '../../progress.ts';
 import { CHECKOUT } from '../../state.ts';
 import { testPlan } from '../testing/book.ts';
@@ -35,14 +39,18 @@ function standing({ core }: Simulation, name: string) {
 
 for (const [index, { name }] of routes.entries())
   test(`the route ${name} has all that its steps need, and leads on to each longer one`, async () => {
-    const cluster = new Simulation(manifest, plan);
+    // With its fields, the shortest route would already go on.
+    let cluster = new Simulation(manifest, { ...one, machines: plan.machines });
+    const ran: string[] = [];
     for (const route of routes.slice(index)) {
+      if (!route.lab) cluster = cluster.under(plan);
       assert.ok(standing(cluster, route.name).next, route.name);
       await cluster.run({ what: [], route: route.name });
+      ran.push(...cluster.ran);
       const { next, leftMs } = standing(cluster, route.name);
       assert.deepEqual([cluster.refusals, next, leftMs], [[], null, 0], route.name);
     }
-    assert.deepEqual(cluster.ran, [...new Set(cluster.ran)]);
+    assert.deepEqual(ran, [...new Set(ran)]);
   });
 
 test('a short route has its goal, and neither drills nor lessons that it can do without', () => {
@@ -56,7 +64,15 @@ test('a short route has its goal, and neither drills nor lessons that it can do 
   for (const id of ['apps-news', 'backup-first', 'alerts-timer']) assert.ok(home.steps.includes(id), id);
   for (const page of ['renewal', 'upgrades', 'restoring-everything', 'the-year'])
     assert.ok(home.pages.includes(`living-with-it/${page}`), page);
-  for (const id of ['etcd-power-cut', 'ceph-crush', 'backup-power-cut', 'apps-hello', 'scale-nodes'])
+  for (const id of [
+    'etcd-power-cut',
+    'ceph-crush',
+    'backup-power-cut',
+    'apps-hello',
+    'gitops-first',
+    'scale-gone',
+    'away-services',
+  ])
     assert.ok(![...quick.steps, ...home.steps].includes(id), id);
 });
 
@@ -92,4 +108,69 @@ test('a chapter whose field is missing fails with the lines to add', async () =>
       { next: new RegExp(`^${field}:`, 'm') },
       chapter,
     );
+});
+
+const FIELDS: Record<string, Partial<Plan>> = {
+  operators: { operators: ['cloudnative-pg'] },
+  metrics: { metrics: { days: 30, gibibytes: 4 } as Plan['metrics'] },
+  gitops: {
+    gitops: { repository: 'ssh://git@10.0.0.2/apps', hostKey: 'key', branch: 'main', namespaces: ['a'] },
+  },
+  public: {
+    applications: { ...plan.applications!, public: { domain: 'example.test', provider: 'x' } as never },
+  },
+  dhcp: { network: { ...plan.network, devices: '10.0.0.100-10.0.0.199' } },
+};
+const everyField: Plan = Object.assign({}, plan, ...Object.values(FIELDS));
+const teaches = (step: Step) => leavesOut('route', step);
+const stepsRun = ({ ran }: Simulation) => ran.map(cell => stepById(manifest, cell.split(' ')[0]!));
+
+/** The required steps with this condition that aren't done. */
+const openFor = ({ core }: Simulation, condition: string) =>
+  core
+    .cells()
+    .all()
+    .filter(({ step, status }) => {
+      const one = stepById(manifest, step);
+      return isFeature(one) && one.when!.includes(condition as Condition) && !isComplete(status);
+    })
+    .map(({ step }) => step);
+
+test('a field of the plan and one run give a home server that feature, without its lessons', async () => {
+  const server = new Simulation(manifest, plan);
+  const route = { what: [], route: 'home-server' };
+  await server.run(route);
+  for (const [field, lines] of Object.entries(FIELDS)) {
+    const cluster = server.under({ ...plan, ...lines });
+    assert.notDeepEqual(openFor(cluster, field), [], field);
+    await cluster.run(route);
+    assert.deepEqual(
+      [cluster.refusals, openFor(cluster, field), stepsRun(cluster).filter(teaches)],
+      [[], [], []],
+      field,
+    );
+  }
+});
+
+test('the shortest route goes on as far as a field of the plan needs, and no further without one', async () => {
+  const route = { what: [], route: 'see-it-work' };
+  const quick = new Simulation(manifest, { ...one, machines: plan.machines });
+  await quick.run(route);
+  assert.equal(stepsRun(quick).at(-1)!.id, 'node-by-name');
+  const cluster = quick.under(everyField);
+  await cluster.run(route);
+  const open = ['applications', 'backup', 'alerts', ...Object.keys(FIELDS)].flatMap(field =>
+    openFor(cluster, field),
+  );
+  assert.deepEqual([cluster.refusals, open, stepsRun(cluster).filter(teaches)], [[], [], []]);
+});
+
+test('no required step of any chapter needs a lesson or a drill', async () => {
+  const roles: Role[] = ['etcd', 'control', 'storage', 'node'];
+  const machines = testPlan(roles, roles, roles).machines.map(each => ({ ...each, power: 'lab' as const }));
+  const cluster = new Simulation(manifest, { ...everyField, machines });
+  const required = cluster.core.book.cells().filter(({ step }) => !teaches(stepById(manifest, step)));
+  await cluster.run({ what: [], cells: required });
+  const open = required.filter(cell => !isComplete(cluster.core.cells().cell(cell)!.status));
+  assert.deepEqual([cluster.refusals, open], [[], []]);
 });

@@ -19,7 +19,7 @@ export interface Planned {
 export function expand(book: Book, cells: Cells, selection: Selection): Planned[] {
   const named = new Set(selection.what);
   const isSkipped = (step: Step) => (named.has(step.id) ? cells.barred(step) : cells.skipped(step));
-  const steps = chosenSteps(book.manifest, selection).filter(
+  const steps = chosenSteps(book.manifest, selection, book.plan).filter(
     step => !isSkipped(step) && !isUnaskedDrill(step, book.plan, selection),
   );
   const outdated = selection.stale ? staleAndNew(book, cells) : undefined;
@@ -50,7 +50,7 @@ export function leftOut(book: Book, cells: Cells, selection: Selection): string 
     const status = cells.cell({ step: step.id, subject })?.status;
     return wanted(selection, step, subject) && (selection.stale ? status === 'stale' : status !== 'done');
   };
-  const drills = chosenSteps(book.manifest, selection).filter(
+  const drills = chosenSteps(book.manifest, selection, book.plan).filter(
     step => step.drill && !step.asked && book.subjects(step.id).some(subject => isOpen(step, subject)),
   );
   const isUnasked = (step: Step) => isUnaskedDrill(step, book.plan, selection);

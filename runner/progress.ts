@@ -106,7 +106,9 @@ export function exerciseWords(cells: Cell[]): string {
 export function absenceWords(steps: CountedStep[], hasPlan: boolean): string {
   if (steps.length > 0 && steps.every(({ asked }) => asked)) return 'runs only when you ask';
   if (!hasPlan) return 'needs a plan';
-  const named = new Set<string>(steps.flatMap(({ when }) => when ?? []));
+  const conditions = steps.flatMap(({ when }) => when ?? []);
+  const shared = conditions.filter(condition => steps.every(({ when }) => when?.includes(condition)));
+  const named = new Set<string>(shared.length > 0 ? shared : conditions);
   const [, meaning] = Object.entries(MEANINGS).find(([condition]) => named.has(condition)) ?? [];
   return meaning ? `needs ${meaning.needs}` : 'nothing to run';
 }

@@ -33,6 +33,7 @@ import { readTimes } from './components/site/times.ts';
 import { troublesIn } from './components/site/troubles.ts';
 import { placeOf, writtenFiles } from './components/site/written-files.ts';
 import { readBook } from './runner/book/compile.ts';
+import { rolesOf } from './runner/book/hosts.ts';
 import { repositoryOf } from './runner/book/repository.ts';
 import { requirementsOf } from './runner/publish/release/requirements.ts';
 
@@ -79,7 +80,11 @@ export default defineConfig({
   markdown: {
     processor: satteri({
       mdastPlugins: [
-        stepsPlugin({ book: site.book, hardening: firstHardening(read.manifest.steps) }),
+        stepsPlugin({
+          book: site.book,
+          hardening: firstHardening(read.manifest.steps),
+          roles: rolesOf(read.outline.settings),
+        }),
         exerciseOrder,
         termsPlugin(glossary),
         baseLinks(site.base),

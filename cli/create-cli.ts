@@ -4,19 +4,6 @@ import manifest from '../package.json' with { type: 'json' };
 import { DEFAULT_STATE } from '../runner/state.ts';
 import { COMMANDS } from './commands.ts';
 
-/** These run the book's text on the workstation, which may be a new one. */
-const RUN_STEPS = [
-  'start',
-  'run',
-  'check',
-  'cis',
-  'backup',
-  'restore',
-  'upgrade',
-  'renew',
-  'replace',
-  'shutdown',
-];
 /** These work whatever the state directory contains. */
 const WITHOUT_STATE = ['lint', 'build', 'program', 'test', 'bench', 'complete'];
 
@@ -39,7 +26,10 @@ export async function createCli(wanted = COMMANDS.map(({ name }) => name), json 
       notEmpty,
     )
     .option('--plan <file>', 'file with the plan (default: cluster.yaml in the state directory)')
-    .option('--book <dir>', 'another book: a directory that contains content/docs (default: this book)')
+    .option(
+      '--book <dir>',
+      'another book, with its state in DIR/.kfs (default: a runbook in this directory, or this book)',
+    )
     .option('--json', 'print JSON, for other programs')
     .version(json ? JSON.stringify({ version }) : `kfs ${version}`, '-V, --version', 'print the version')
     .showHelpAfterError('(kfs --help lists the commands)')
@@ -60,8 +50,6 @@ export async function createCli(wanted = COMMANDS.map(({ name }) => name), json 
         (await import('./open-state.ts')).beforeCommand(command, action),
       )
       .hook('postAction', async (_, action) => (await import('./open-state.ts')).openFor(action));
-  for (const command of cli.commands.filter(command => RUN_STEPS.includes(command.name())))
-    command.hook('preAction', async () => (await import('./commands/software/tools.ts')).borrowForSteps());
   exitWithCodes(cli);
   return cli;
 }

@@ -447,3 +447,4 @@ parts:
       - { slug: workstations, title: Other workstations }
       - { slug: earlier-editions, title: Clusters of earlier editions }
       - { slug: publishing, title: Publishing }
+      - { slug: runbooks, title: Your own runbook }

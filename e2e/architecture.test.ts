@@ -112,6 +112,7 @@ test('files are replaced with base/replace-file.ts', () => {
 test('JSON files are read with base/json-file.ts and a schema', () => {
   const files = productExcept(
     'base/json-file.ts',
+    'components/site/remembered.ts', // reads its own cache, by the digest of the inputs
     'lab/launch.ts', // parses a line of the keeper's output
     'cluster/operate/handover/verify.ts', // checks only the syntax, and uses no value
     'software/faults.ts', // parses the output of Go's tools

@@ -3,6 +3,8 @@ import type { Contents, Plan } from './plan.ts';
 import type { StatePaths } from './state.ts';
 
 export interface PlanRules<P extends Plan = Plan> {
+  /** Null while there is none. Throws for an invalid one. */
+  load(paths: StatePaths): P | null;
   /** The variables of a step for `subject`, which runs on that machine or on the workstation. */
   environment(
     plan: P | null,
@@ -11,8 +13,10 @@ export interface PlanRules<P extends Plan = Plan> {
     on: 'machine' | 'workstation',
   ): Record<string, string>;
   contentsOf(variable: string): Contents | undefined;
+  /** The file for `ssh -F`, or undefined for the user's own configuration. */
+  sshConfig(paths: StatePaths): string | undefined;
   /** Throws if the plan must not be used with this state directory. */
   assertUsable(plan: P | null, paths: StatePaths): void;
-  /** Writes the ssh configuration and the environment's file, and returns the files that changed. */
+  /** Writes what follows from the plan into the state directory, and returns the files that changed. */
   render(plan: P | null, paths: StatePaths): string[];
 }

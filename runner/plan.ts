@@ -40,7 +40,7 @@ export const undecidedOf = <Field extends string>(
 
 /** Whether every machine is the lab's, so that nothing on them is worth keeping. */
 export const ofLab = (plan: Pick<Plan, 'machines'> | null): boolean =>
-  plan?.machines.every(({ power }) => power === 'lab') ?? false;
+  plan !== null && plan.machines.length > 0 && plan.machines.every(({ power }) => power === 'lab');
 
 /**
  * Names of the machines that a place stands for. `workstation` is `['workstation']`; `first` the first

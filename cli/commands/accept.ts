@@ -2,11 +2,12 @@
 
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
-import { assertKnown, openOrAttach } from '../../cluster/operate/open.ts';
+import { assertKnown } from '../../cluster/operate/open.ts';
 import type { CellRef } from '../../runner/run/cells/subjects.ts';
 import type { Runner } from '../../runner/run/runner.ts';
 import { globals, teller } from '../context.ts';
 import { assertMachines, sortWords } from '../machine-words.ts';
+import { openOrAttach } from '../open-book.ts';
 import { select } from './status.ts';
 
 const HELP = `

@@ -1,8 +1,9 @@
 /** `kfs check`: proves again what was done, and shows what drifted. */
 
 import type { Command } from 'commander';
-import { assertKnown, openOrAttach } from '../../cluster/operate/open.ts';
+import { assertKnown } from '../../cluster/operate/open.ts';
 import { globals } from '../context.ts';
+import { openOrAttach } from '../open-book.ts';
 import { exitCodeOfRound, showSeries } from '../terminal/series.ts';
 
 const HELP = `

@@ -1,16 +1,16 @@
 /** `kfs export`: a chapter as one script a machine, for a person with no runner. */
+
 import { join, relative, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
-import { environmentFor, renderEnv } from '../../cluster/plan/environment.ts';
-import { loadPlanIfAny } from '../../cluster/plan/load.ts';
-import { ofLab } from '../../cluster/plan/plan.ts';
+import { renderEnv } from '../../cluster/plan/environment.ts';
 import type { Chapter, Manifest, Step } from '../../runner/book/manifest.ts';
+import { ofLab } from '../../runner/plan.ts';
 import { exportChapter } from '../../runner/publish/export/script.ts';
 import { type Exported, writeScripts } from '../../runner/publish/export/write.ts';
 import { subjectsOfStep } from '../../runner/run/cells/subjects.ts';
-import { BOOK_FOLDER } from '../../runner/state.ts';
 import { type Globals, globals } from '../context.ts';
+import { rulesOf } from '../open-book.ts';
 
 const HELP = `
 Each script needs no other file. It contains the chapter's steps for one
@@ -40,23 +40,18 @@ export function register(cli: Command): void {
     });
 }
 
-async function exportBook(
-  wanted: string | undefined,
-  out: string,
-  { book, paths, json }: Globals,
-): Promise<void> {
+async function exportBook(wanted: string | undefined, out: string, at: Globals): Promise<void> {
+  const { book, paths, json } = at;
+  const rules = rulesOf(at);
   const { compileBook } = await import('../../runner/book/compile.ts');
   const manifest = await compileBook(book);
-  const plan = loadPlanIfAny(paths.plan);
+  const plan = rules.load(paths);
   const source = {
     steps: manifest.steps.filter(step => !step.asked && (!step.labOnly || ofLab(plan))),
     subjectsOf: (step: Step): string[] => subjectsOfStep(step, plan),
     renderEnv,
     environment: ({ on }: { on: string }, subject: string) =>
-      environmentFor(plan, paths, subject, {
-        checkout: BOOK_FOLDER,
-        on: on === 'workstation' ? 'workstation' : 'machine',
-      }),
+      rules.environment(plan, paths, subject, on === 'workstation' ? 'workstation' : 'machine'),
   };
   const known = [...manifest.chapters, ...pagesOf(manifest)];
   const asked = chaptersOf(manifest, wanted);

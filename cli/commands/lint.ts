@@ -6,6 +6,7 @@ import { count } from '../../base/words.ts';
 import { KNOWN_STEPS } from '../../cluster/known-steps.ts';
 import { VARIABLES } from '../../cluster/plan/variables.ts';
 import { type Finding, formatFinding } from '../../runner/book/finding.ts';
+import { loadRunbookPlan, runbookVariables } from '../../runner/runbook.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { type Globals, globals, paint } from '../context.ts';
 import { EXIT } from '../exit.ts';
@@ -39,11 +40,11 @@ export function register(cli: Command): void {
     .action(async (_flags: unknown, command: Command) => lint(globals(command)));
 }
 
-async function lint({ book, json }: Globals): Promise<void> {
+async function lint({ book, paths, json, isRunbook }: Globals): Promise<void> {
   const { lintBook } = await import('../../runner/book/lint.ts');
   const known = { ids: KNOWN_STEPS, file: join(CHECKOUT, 'cluster/known-steps.ts') };
   const result = await lintBook(book, {
-    variables: VARIABLES,
+    variables: isRunbook ? runbookVariables(loadRunbookPlan(paths.plan)) : VARIABLES,
     known: resolve(book) === CHECKOUT ? known : undefined,
   });
   const findings = result.findings.map(finding => withPathFromHere(finding, book));

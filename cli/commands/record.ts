@@ -64,7 +64,7 @@ export function register(cli: Command): void {
 async function write(file: string, context: Globals): Promise<void> {
   const save = reportFile(file);
   const [{ openOrAttach }, { readJournal }] = await Promise.all([
-    import('../../cluster/operate/open.ts'),
+    import('../open-book.ts'),
     import('../../runner/journal/read-journal.ts'),
   ]);
   const journal = readJournal(context.paths);

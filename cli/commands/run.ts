@@ -1,19 +1,20 @@
 /** `kfs run`: the book without a browser. */
 
 import { type Command, Option } from 'commander';
+import { KfsError } from '../../base/errors.ts';
 import { ChapterCheckpoints } from '../../cluster/in-lab/checkpoints/chapters.ts';
 import { forgetCaughtUp } from '../../cluster/operate/join/absent.ts';
-import { assertKnown, openOrAttach } from '../../cluster/operate/open.ts';
+import { assertKnown } from '../../cluster/operate/open.ts';
 import { impactText } from '../../cluster/operate/upgrade/impact.ts';
-import type { ClusterRunner } from '../../cluster/plan/for-runner.ts';
 import type { Route } from '../../runner/book/manifest.ts';
 import { routeNamed } from '../../runner/book/routes.ts';
 import { chooseRoute, chosenRoute } from '../../runner/run/chosen-route.ts';
-import type { Selection, SeriesOptions } from '../../runner/run/runner.ts';
+import type { Runner, Selection, SeriesOptions } from '../../runner/run/runner.ts';
 import { assertDecided } from '../../runner/run/series/unplanned.ts';
 import { type Globals, globals } from '../context.ts';
 import { EXIT } from '../exit.ts';
 import { assertMachines, sortWords, type Words } from '../machine-words.ts';
+import { isOfCluster, openOrAttach } from '../open-book.ts';
 import { printPreview } from '../terminal/preview.ts';
 import { exitCodeOfRound, type ShownFlags, showSeries } from '../terminal/series.ts';
 import { restoreIfUnchanged, saveChapterEnd } from './run/checkpoints.ts';
@@ -133,15 +134,16 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
     const own = inLab ? (runner.plan()?.machines.map(({ name }) => name) ?? []) : [];
     const checkpoints = new ChapterCheckpoints(context.paths, flags.prove ?? false);
     const begun =
-      mayBeginLater(flags) && !runner.attached
+      mayBeginLater(flags) && !runner.attached && isOfCluster(runner)
         ? await restoreIfUnchanged(checkpoints, runner, asked.selection, context)
         : { runner, selection: asked.selection, restored: [] };
     runner = begun.runner;
+    const saved = flags.save && isOfCluster(runner) ? runner : undefined;
     const options = {
       ...seriesOptions(flags),
       destroy: [...(asked.destroy ?? []), ...own],
-      ...(flags.save && {
-        ended: (step: string, signal?: AbortSignal) => saveChapterEnd(checkpoints, runner, step, signal),
+      ...(saved && {
+        ended: (step: string, signal?: AbortSignal) => saveChapterEnd(checkpoints, saved, step, signal),
       }),
     };
     const shown = { ...flags, restored: begun.restored };
@@ -169,12 +171,7 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
 }
 
 /** The chosen route counts only if the command says nothing else about which steps it means. */
-function routeFor(
-  runner: ClusterRunner,
-  what: string[],
-  flags: RunFlags,
-  { paths }: Globals,
-): Route | undefined {
+function routeFor(runner: Runner, what: string[], flags: RunFlags, { paths }: Globals): Route | undefined {
   if (flags.route !== undefined) return routeNamed(runner.manifest(), flags.route);
   const isLimited = what.length > 0 || flags.from || flags.to || flags.stale || flags.drills;
   return isLimited ? undefined : chosenRoute(runner.manifest(), paths);
@@ -185,8 +182,8 @@ function tellLeftOut(text: string): void {
 }
 
 /** True in the lab, whose disks may be erased: they are files of this state directory. */
-function chooseMachines(
-  runner: ClusterRunner,
+async function chooseMachines(
+  runner: Runner,
   words: Words,
   limits: Pick<Selection, 'from' | 'to' | 'route'>,
   flags: Pick<RunFlags, 'lab'>,
@@ -194,6 +191,10 @@ function chooseMachines(
 ): Promise<boolean> {
   const { what } = sortWords({ manifest: runner.manifest(), plan: runner.plan() }, words);
   assertKnown(runner.manifest(), what);
+  if (!isOfCluster(runner)) {
+    if (flags.lab) throw new KfsError('usage', 'a runbook has no lab', { next: 'leave out --lab' });
+    return false;
+  }
   const mayAsk = !context.json && process.stdin.isTTY === true && process.stdout.isTTY === true;
   return firstPlan(runner, { what, ...limits }, { lab: flags.lab ?? false, mayAsk }, context);
 }

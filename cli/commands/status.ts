@@ -1,21 +1,20 @@
 /** `kfs status`: the matrix of steps by machines, from the journal. */
 
 import { type Command, Option } from 'commander';
-import { assertKnown, planOrNull } from '../../cluster/operate/open.ts';
-import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
-import { ofLab } from '../../cluster/plan/plan.ts';
-import { undecidedIn } from '../../cluster/plan/safeguards.ts';
+import { assertKnown } from '../../cluster/operate/open.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
 import { isNamed } from '../../runner/book/named.ts';
 import { stepById } from '../../runner/book/order.ts';
 import type { Cell } from '../../runner/events.ts';
 import { isComplete } from '../../runner/events.ts';
 import { withLink } from '../../runner/journal/link.ts';
+import { ofLab, undecidedOf } from '../../runner/plan.ts';
 import { exerciseWords, standingOf } from '../../runner/progress.ts';
 import { readCells } from '../../runner/run/cells/read-cells.ts';
 import { chosenRoute } from '../../runner/run/chosen-route.ts';
 import { isUnaskedDrill } from '../../runner/run/series/selection.ts';
 import { globals, paint } from '../context.ts';
+import { rulesOf } from '../open-book.ts';
 import { tellDue } from '../terminal/due.ts';
 import { matrixText, SIGN } from '../terminal/matrix.ts';
 import { chaptersText, nextText } from '../terminal/standing.ts';
@@ -55,8 +54,9 @@ export function register(cli: Command): void {
       const { compileBook } = await import('../../runner/book/compile.ts');
       const manifest = await compileBook(context.book);
       assertKnown(manifest, what);
-      const plan = planOrNull(context);
-      const all = readCells({ rules: CLUSTER_RULES, manifest, plan, paths: context.paths }).map(cell =>
+      const rules = rulesOf(context);
+      const plan = rules.load(context.paths);
+      const all = readCells({ rules, manifest, plan, paths: context.paths }).map(cell =>
         withLink(context.paths, cell),
       );
       const route = what.length === 0 ? chosenRoute(manifest, context.paths) : undefined;
@@ -65,7 +65,7 @@ export function register(cli: Command): void {
       const standing = standingOf(
         manifest,
         id => byStep.get(id) ?? [],
-        plan && { lab: ofLab(plan), undecided: undecidedIn(plan) },
+        plan && { lab: ofLab(plan), undecided: undecidedOf(plan, route?.needs ?? []) },
         route,
       );
       const named = new Set(manifest.steps.filter(isNamed(manifest, what)).map(({ chapter }) => chapter));

@@ -3,9 +3,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
-import { assertKnown, planOnDisk, planOrNull } from '../../cluster/operate/open.ts';
-import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
+import { assertKnown } from '../../cluster/operate/open.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
+import { planIfValid } from '../../runner/control/open.ts';
 import type { Outcome } from '../../runner/events.ts';
 import { machineNamed } from '../../runner/machine/named.ts';
 import { endOf, type LeftRun, leftRuns } from '../../runner/run/cells/left.ts';
@@ -13,6 +13,7 @@ import type { Runner } from '../../runner/run/runner.ts';
 import { type Globals, globals, paint } from '../context.ts';
 import { EXIT } from '../exit.ts';
 import { assertMachines } from '../machine-words.ts';
+import { rulesOf } from '../open-book.ts';
 
 const HELP = `
 Name step ids, pages, chapters (one-machine/etcd), or parts. Without a name, the
@@ -96,7 +97,7 @@ const namesOf = ({ step, page, chapter }: LeftRun): string[] => [step, page, cha
 
 /** A mistyped name would end nothing, and look like success. The book and the plan may have lost what still runs. */
 async function refuseUnknown(what: string[], on: string[], all: LeftRun[], context: Globals): Promise<void> {
-  const plan = planOnDisk(context);
+  const plan = planIfValid(rulesOf(context), context.paths);
   const machines = on.filter(name => !all.some(({ subject }) => subject === name));
   if (plan !== undefined) assertMachines({ manifest: NO_BOOK, plan }, machines);
   const names = what.filter(name => !all.some(run => namesOf(run).includes(name)));
@@ -110,17 +111,14 @@ async function refuseUnknown(what: string[], on: string[], all: LeftRun[], conte
 /** To record how they end; undefined where another process does that. */
 async function ownRunner(context: Globals): Promise<Runner | undefined> {
   const { createRunner } = await import('../../runner/run/engine.ts');
+  const { paths } = context;
+  const rules = rulesOf(context);
   try {
-    return await createRunner({
-      rules: CLUSTER_RULES,
-      manifest: NO_BOOK,
-      plan: planOrNull(context),
-      paths: context.paths,
-    });
+    return await createRunner({ rules, manifest: NO_BOOK, plan: rules.load(paths), paths });
   } catch (error) {
     if (!(error instanceof KfsError) || error.code !== 'state-busy') throw error;
     const { attach } = await import('../../runner/control/attached.ts');
-    return attach(NO_BOOK, context.paths, CLUSTER_RULES, () => planOnDisk(context));
+    return attach(NO_BOOK, paths, rules, () => planIfValid(rules, paths));
   }
 }
 
@@ -147,8 +145,8 @@ async function end(run: LeftRun, force: boolean, context: Globals, runner?: Runn
   }
 }
 
-async function signal({ run, host }: LeftRun, force: boolean, { paths }: Globals): Promise<void> {
-  const machine = machineNamed(host, paths);
+async function signal({ run, host }: LeftRun, force: boolean, at: Globals): Promise<void> {
+  const machine = machineNamed(host, { ...at.paths, sshConfig: rulesOf(at).sshConfig(at.paths) });
   try {
     await machine.stop(run, force);
   } catch (error) {

@@ -4,7 +4,7 @@ import { KfsError } from '../../base/errors.ts';
 import { namesNear } from '../../base/near.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
 import { namesIn } from '../../runner/book/named.ts';
-import { isServed } from '../../runner/control/socket.ts';
+import { attachIfServed, openEngine, planIfValid } from '../../runner/control/open.ts';
 import type { Runner } from '../../runner/run/runner.ts';
 import type { Workspace } from '../../runner/state.ts';
 import { CLUSTER_RULES } from '../plan/for-runner.ts';
@@ -14,33 +14,19 @@ import type { Plan } from '../plan/plan.ts';
 /** The plan of the state directory, or null while there is none; an invalid one throws. */
 export const planOrNull = (workspace: Workspace): Plan | null => loadPlanIfAny(workspace.paths.plan);
 
-/** The plan between two steps; undefined while it cannot be read, which its own check tells better. */
-export function planOnDisk(workspace: Workspace): Plan | null | undefined {
-  try {
-    return planOrNull(workspace);
-  } catch {
-    return undefined;
-  }
-}
+export const planOnDisk = ({ paths }: Workspace): Plan | null | undefined =>
+  planIfValid(CLUSTER_RULES, paths);
 
 /** `plan` is read from the state directory unless it is given. */
 export async function openRunner(workspace: Workspace, plan?: Plan | null): Promise<Runner<Plan>> {
-  const [{ compileBook }, { createRunner }, { labPower }, { MirroredMachine }, { buildAhead }] =
-    await Promise.all([
-      import('../../runner/book/compile.ts'),
-      import('../../runner/run/engine.ts'),
-      import('../in-lab/power.ts'),
-      import('./mirrored-machine.ts'),
-      import('./build-ahead.ts'),
-    ]);
-  const manifest = await compileBook(workspace.book);
+  const [{ labPower }, { MirroredMachine }, { buildAhead }] = await Promise.all([
+    import('../in-lab/power.ts'),
+    import('./mirrored-machine.ts'),
+    import('./build-ahead.ts'),
+  ]);
   const { paths } = workspace;
-  const runner = await createRunner({
-    rules: CLUSTER_RULES,
-    manifest,
-    plan: plan === undefined ? planOrNull(workspace) : plan,
-    planOnDisk: () => planOnDisk(workspace),
-    paths,
+  const runner = await openEngine(workspace, CLUSTER_RULES, {
+    plan,
     machines: name =>
       name === 'workstation'
         ? null
@@ -52,19 +38,8 @@ export async function openRunner(workspace: Workspace, plan?: Plan | null): Prom
 }
 
 /** For a command that also works while `kfs start` runs, by handing its work to that runner. */
-export async function openOrAttach(workspace: Workspace): Promise<Runner<Plan>> {
-  if (!(await isServed(workspace.paths))) return openRunner(workspace);
-  const [{ compileBook }, { attach }] = await Promise.all([
-    import('../../runner/book/compile.ts'),
-    import('../../runner/control/attached.ts'),
-  ]);
-  const manifest = await compileBook(workspace.book);
-  const plan = planOrNull(workspace);
-  return (
-    (await attach(manifest, workspace.paths, CLUSTER_RULES, () => planOnDisk(workspace) ?? plan)) ??
-    openRunner(workspace)
-  );
-}
+export const openOrAttach = async (workspace: Workspace): Promise<Runner<Plan>> =>
+  (await attachIfServed(workspace, CLUSTER_RULES)) ?? openRunner(workspace);
 
 /** Refuses what names nothing in the book, with the nearest names. */
 export function assertKnown(manifest: Manifest, what: string[]): void {

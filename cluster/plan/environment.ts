@@ -67,6 +67,7 @@ function machineOf(plan: Plan | null, name: string) {
  */
 export function renderEnv(env: Record<string, string>): string {
   const exports = Object.entries(env)
+    .filter(([name]) => name.toLowerCase() !== 'no_proxy')
     .map(([name, value]) => (name === 'PATH' ? renderPath(value) : `export ${name}=${shellQuote(value)}\n`))
     .join('');
   const onWorkstation = 'KFS_STATE' in env;

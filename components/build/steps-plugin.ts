@@ -21,13 +21,15 @@ export interface StepsPluginOptions {
   /** Folder of the book; for `content/record.json`. */
   book: string;
   hardening?: Hardening;
+  /** Those of a runbook's hosts. */
+  roles?: string[] | undefined;
 }
 
 /** For `satteri({ mdastPlugins: [stepsPlugin({ book })] })`. */
-export function stepsPlugin({ book, hardening }: StepsPluginOptions): MdastPluginEntry {
+export function stepsPlugin({ book, hardening, roles }: StepsPluginOptions): MdastPluginEntry {
   return ({ source, fileURL }) => {
     if (!/^\s*[>\s]*(`{3,}|~{3,}|<Fold\b)/m.test(source)) return null;
-    const chapter = compileChapter(source, fileURL ? fileURLToPath(fileURL) : 'chapter.mdx');
+    const chapter = compileChapter(source, fileURL ? fileURLToPath(fileURL) : 'chapter.mdx', { roles });
     const { steps } = chapter;
     const { notes, findings: misplaced } = placeNotes(chapter);
     const findings = [...chapter.findings, ...misplaced];

@@ -9,10 +9,6 @@ import type { Fence } from './parse.ts';
 
 export const KINDS: readonly StepKind[] = ['step', 'event', 'show', 'gate'];
 
-/** Where a step may run. The plan's own list is tested to be the same; the book knows no plan. */
-const ROLES = ['etcd', 'control', 'storage', 'node'];
-export const PLACES = ['workstation', ...ROLES, 'all', 'first', 'new', ...ROLES.map(role => `new ${role}`)];
-
 /** What a step gets when it does not say: ten minutes to run; its check is looked at once, right after. */
 export const DEFAULT_TIMEOUT_MS = 600_000;
 export const DEFAULT_SETTLE_MS = 0;
@@ -166,8 +162,6 @@ function valueProblem(
   if (form === 'flag or id') return value === true ? null : valueProblem('id', value, kind);
   const text = value === true ? '' : value;
   if (text.trim() === '') return { what: 'has no value', mend: 'write it as name="value"' };
-  if (form === 'place' && !PLACES.includes(text))
-    return { what: `unknown role \`${text}\``, mend: `use one of ${PLACES.join(', ')}` };
   if (
     form === 'conditions' &&
     !text

@@ -23,6 +23,8 @@ export interface PageInfo {
   chapter: string;
   /** As the outline has it; default: the frontmatter's. */
   title?: string;
+  /** The roles of a runbook's hosts. */
+  roles?: string[] | undefined;
 }
 
 /** One file: a chapter, or one page of a chapter. */
@@ -46,7 +48,7 @@ export function compileChapter(source: string, file: string, info: Partial<PageI
   const findings = [
     ...parsed.findings,
     ...read.flatMap(one => one.findings),
-    ...read.flatMap(one => [...fenceShape(one), ...stepPlace(one)]),
+    ...read.flatMap(one => [...fenceShape(one), ...stepPlace(one, info.roles)]),
     ...strayFences(parsed.fences),
     ...checkPairs(read),
     ...parsed.exercises.flatMap(exercise => exerciseFindings(exercise, steps)),

@@ -8,6 +8,7 @@ import { KfsError } from '../../base/errors.ts';
 import { type CompiledChapter, compileChapter } from './chapter.ts';
 import { BookError, type Finding } from './finding.ts';
 import { healthTestsIn } from './health.ts';
+import { rolesOf } from './hosts.ts';
 import type { Chapter, Manifest, Page } from './manifest.ts';
 import { cachedManifest } from './manifest-cache.ts';
 import { type Outline, type OutlineChapter, outlineFromFiles, outlineFromYaml } from './outline.ts';
@@ -45,7 +46,11 @@ export async function readBook(dir: string): Promise<CompiledBook> {
   const compile = async (
     path: string,
     info: Parameters<typeof compileChapter>[2],
-  ): Promise<CompiledChapter> => compileChapter(await readFile(join(docs, path), 'utf8'), name(path), info);
+  ): Promise<CompiledChapter> =>
+    compileChapter(await readFile(join(docs, path), 'utf8'), name(path), {
+      ...info,
+      roles: rolesOf(outline.settings),
+    });
   const chapters: CompiledChapter[] = [];
   for (const part of outline.parts)
     for (const chapter of part.chapters)

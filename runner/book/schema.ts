@@ -1,9 +1,11 @@
 /** The keys of `book.yaml`, and the findings for a file that doesn't have this shape. */
+
 import { z } from 'zod';
 import { parseDuration } from '../../base/duration.ts';
 import { namesNear } from '../../base/near.ts';
 import { formatPath, placeOf, readSource, type Source, type YamlPath } from '../../base/yaml-source.ts';
 import type { Finding } from './finding.ts';
+import { hostName, role, variables } from './hosts.ts';
 import { CONDITIONS, type Hooks } from './manifest.ts';
 import { repositoryOf } from './repository.ts';
 
@@ -46,6 +48,19 @@ const part = fields({
   chapters: z.array(fields({ ...page, pages: z.array(fields(page)).default([]) })).default([]),
 });
 
+const hosts = z
+  .array(fields({ name: hostName, roles: z.array(role).default([]), variables }))
+  .superRefine((all, context) => {
+    for (const [index, { name }] of all.entries())
+      if (all.findIndex(other => other.name === name) < index)
+        context.addIssue({
+          code: 'custom',
+          path: [index, 'name'],
+          input: name,
+          message: 'each host only once',
+        });
+  });
+
 const bookSchema = fields({
   title: text.default(''),
   /** The site has the pages Cluster, Machine, Plan, and Certificates, with their recordings. */
@@ -62,6 +77,9 @@ const bookSchema = fields({
   } satisfies Record<keyof Hooks, unknown>)
     .partial()
     .optional(),
+  /** With this key, the book is a runbook. */
+  hosts: hosts.optional(),
+  variables,
   procedures: z.record(text, names).optional(),
   routes: z.array(route).optional(),
   added: names.optional(),

@@ -37,7 +37,7 @@ export async function attach<P extends Plan>(
     rules,
     plan: planOnDisk() ?? null,
     journal: { ...readJournal(paths), append: readOnly, keepText: readOnly },
-    hosts: new Hosts(name => machineNamed(name, paths)),
+    hosts: new Hosts(name => machineNamed(name, { ...paths, sshConfig: rules.sshConfig(paths) })),
     power: () => null,
     patienceMs: 0,
   });

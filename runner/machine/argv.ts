@@ -16,7 +16,7 @@ const option = (name: string, value: string | number): string[] => ['-o', `${nam
  * `INFO` also tells why a server ends the connection ("System is booting up"), and shows its banner.
  */
 const common = (target: SshTarget, logLevel: 'ERROR' | 'INFO' = 'ERROR'): string[] => [
-  ...['-F', target.configFile],
+  ...(target.configFile ? ['-F', target.configFile] : []),
   ...option('BatchMode', 'yes'),
   ...option('StrictHostKeyChecking', 'yes'),
   ...option('UpdateHostKeys', 'no'),

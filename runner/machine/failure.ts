@@ -4,17 +4,19 @@ import type { SshTarget } from './machine.ts';
 
 /** Pure: from ssh's stderr to the reason. */
 export function explainSsh(target: SshTarget, complaint: string): KfsError {
-  const { name } = target;
+  const { name, configFile } = target;
   const said = lastLine(complaint);
   if (/REMOTE HOST IDENTIFICATION HAS CHANGED|Host key for .* has changed/i.test(complaint)) {
     return new KfsError('host-key-changed', `the host key of ${name} differs from the pinned one`, {
-      next: `If you've reinstalled ${name}, run the step that creates its host key again, which pins the new key. Otherwise, don't log in, because another machine is answering at this address.`,
+      next: `If you've reinstalled ${name}, ${configFile ? 'run the step that creates its host key again, which pins the new key' : `run \`ssh ${name}\`, which says how to remove the old key`}. Otherwise, don't log in, because another machine is answering at this address.`,
       cause: new Error(complaint.trim()),
     });
   }
   if (/No .* host key is known for|Host key verification failed/i.test(complaint)) {
     return new KfsError('host-key-unknown', `the host key of ${name} isn't pinned`, {
-      next: `Run the step that creates the host key of ${name}. The runner never accepts an unknown key. The pinned keys are in the UserKnownHostsFile that ${target.configFile} names.`,
+      next: configFile
+        ? `Run the step that creates the host key of ${name}. The runner never accepts an unknown key. The pinned keys are in the UserKnownHostsFile that ${configFile} names.`
+        : `Log in once with \`ssh ${name}\`, and compare the fingerprint before you accept it. The runner accepts only the keys in your known_hosts.`,
       cause: new Error(complaint.trim()),
     });
   }
@@ -47,7 +49,8 @@ export function explainSsh(target: SshTarget, complaint: string): KfsError {
 export const transitionIn = (complaint: string): string | undefined =>
   complaint.match(/System is (booting up|going down)/i)?.[1]?.toLowerCase();
 
-const byHand = ({ configFile, name }: SshTarget): string => `ssh -F ${configFile} ${name}`;
+const byHand = ({ configFile, name }: SshTarget): string =>
+  configFile ? `ssh -F ${configFile} ${name}` : `ssh ${name}`;
 
 export const unreachable = (name: string, why: string, command?: string): KfsError =>
   new KfsError('machine-unreachable', `${name} cannot be reached: ${why}`, {

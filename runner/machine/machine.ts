@@ -153,9 +153,9 @@ export interface Shell {
   kill(): void;
 }
 
-/** How to reach a machine by ssh. All connection settings live in the rendered ssh_config (see plan). */
+/** How to reach a machine by ssh. */
 export interface SshTarget {
   name: string;
-  /** Passed as `ssh -F`; it pins the host key file and may add the lab's ProxyCommand. */
-  configFile: string;
+  /** Passed as `ssh -F`. Without it, ssh reads the user's own configuration and known hosts. */
+  configFile?: string | undefined;
 }

@@ -7,7 +7,8 @@ import { sshMachine } from './ssh.ts';
 interface Paths {
   jobs: string;
   work: string;
-  sshConfig: string;
+  /** Undefined for the user's own configuration. */
+  sshConfig: string | undefined;
 }
 
 export const machineNamed = (name: string, { jobs, work, sshConfig }: Paths): Machine =>

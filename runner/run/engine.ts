@@ -68,7 +68,8 @@ export async function createRunner<P extends Plan>(options: RunnerOptions<P>): P
   options.rules.assertUsable(options.plan, options.paths);
   const journal = openJournal(options.paths);
   try {
-    const hosts = new Hosts(name => options.machines?.(name) ?? machineNamed(name, options.paths));
+    const places = { ...options.paths, sshConfig: options.rules.sshConfig(options.paths) };
+    const hosts = new Hosts(name => options.machines?.(name) ?? machineNamed(name, places));
     const core = new Core({
       ...options,
       journal,
@@ -95,7 +96,7 @@ export class Engine<P extends Plan> implements Runner<P> {
 
   constructor(core: Core, parallel: number, planOnDisk: () => P | null | undefined) {
     this.#core = core;
-    this.rules = core.book.rules;
+    this.rules = core.book.rules as PlanRules<P>;
     this.#parallel = parallel;
     this.#planOnDisk = planOnDisk;
   }

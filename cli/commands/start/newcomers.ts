@@ -1,14 +1,18 @@
 import { formatError } from '../../../base/errors.ts';
 import { Newcomers } from '../../../cluster/operate/join/newcomers.ts';
 import { waitingMachines } from '../../../cluster/operate/join/waiting.ts';
-import type { Plan } from '../../../cluster/plan/plan.ts';
+import type { ClusterRunner } from '../../../cluster/plan/for-runner.ts';
 import type { Hub } from '../../../runner/server/hub.ts';
 import type { Globals } from '../../context.ts';
 
 const LOOK_MS = 2000;
 
 /** Returns the end of it. */
-export function letMachinesJoin({ paths, json }: Globals, { runner, series }: Hub<Plan>): () => void {
+export function letMachinesJoin(
+  { paths, json }: Globals,
+  runner: ClusterRunner,
+  series: Hub['series'],
+): () => void {
   const tell = (line: string) => {
     if (!json) process.stderr.write(`kfs: ${line}\n`);
   };

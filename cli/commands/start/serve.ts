@@ -4,17 +4,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatError, KfsError } from '../../../base/errors.ts';
 import { onInterrupt } from '../../../base/interrupt.ts';
-import { ChapterCheckpoints } from '../../../cluster/in-lab/checkpoints/chapters.ts';
-import { LabPreparer } from '../../../cluster/in-lab/preparer.ts';
-import { labWork } from '../../../cluster/in-lab/work.ts';
-import { openRunner, planOrNull } from '../../../cluster/operate/open.ts';
-import type { ClusterRunner } from '../../../cluster/plan/for-runner.ts';
-import type { Plan } from '../../../cluster/plan/plan.ts';
-import { LabService } from '../../../cluster/services/lab.ts';
-import { clusterServices } from '../../../cluster/services/services.ts';
+import { openRunner } from '../../../cluster/operate/open.ts';
 import { compileBook } from '../../../runner/book/compile.ts';
-import { isGood } from '../../../runner/events.ts';
 import { buildSite } from '../../../runner/publish/build-site.ts';
+import type { Runner } from '../../../runner/run/runner.ts';
 import {
   answers,
   readAddress,
@@ -23,16 +16,16 @@ import {
   writeAddress,
 } from '../../../runner/server/address-file.ts';
 import { serveCommands } from '../../../runner/server/commands.ts';
+import type { FurtherServices } from '../../../runner/server/further.ts';
 import { hasDisplay, openBrowser } from '../../../runner/server/open-browser.ts';
 import { assertPortFree, type RunningServer, startServer } from '../../../runner/server/server.ts';
 import { prepareSite } from '../../../runner/server/site-cache.ts';
 import { planChanged, watchBookAndPlan } from '../../../runner/server/watch.ts';
 import { BOOK_FOLDER, CHECKOUT } from '../../../runner/state.ts';
 import { docsFolder, type Globals, paint } from '../../context.ts';
+import { isOfCluster, openBook, rulesOf } from '../../open-book.ts';
 import { tellDue } from '../../terminal/due.ts';
-import { labLine } from '../../terminal/lab-line.ts';
-import { saveChapterEnd } from '../run/checkpoints.ts';
-import { letMachinesJoin } from './newcomers.ts';
+import { servedCluster } from './cluster.ts';
 import { type StartOptions, USUAL_PORT } from './options.ts';
 
 /** Serves until a signal comes; points to the runner that works in this state directory already. */
@@ -43,52 +36,37 @@ export async function start(at: Globals, options: StartOptions): Promise<void> {
   // Building the pages can take minutes.
   if (port) await assertPortFree(port);
   const { runner, planProblem } = await open(at);
-  const labNews = new LabService();
-  let server: RunningServer<Plan>;
+  const cluster = isOfCluster(runner) ? servedCluster(at, options, runner) : undefined;
+  let server: RunningServer;
   try {
-    server = await serve(at, runner, labNews, port);
+    server = await serve(at, runner, cluster?.services, port);
   } catch (error) {
     await runner.close();
     throw error;
   }
   server.hub.planProblem = planProblem;
-  saveChapterEnds(at, runner, server.hub);
   const noCommands = await takeCommands(at, server);
   writeAddress(at.paths.server, { pid: process.pid, url: server.url, book: nameOf(at.book) });
   const unwatch = watch(at, server);
   void runner.resume();
   tell(server.url, at, options);
-  const lab = prepareLab(at, options, labNews);
-  const noMore = letMachinesJoin(at, server.hub);
+  cluster?.begin(server.hub);
   const signal = await ended();
-  noMore();
   noCommands();
   unwatch();
   removeAddress(at.paths.server);
-  const halfWay = lab.working;
-  await lab.stop();
-  if (!at.json) process.stderr.write(`\n${goodbye(runner)}${halfWay ? LAB_LATER : ''}\n`);
+  const unfinished = (await cluster?.end()) ?? '';
+  if (!at.json) process.stderr.write(`\n${goodbye(runner)}${unfinished}\n`);
   await server.close();
   await runner.close();
   // A page that is still closing, or a build, is not waited for.
   process.exit(signal === 'SIGHUP' ? 129 : 0);
 }
 
-/** As `kfs run` does: who clicks through the book can return to the end of a chapter, too. */
-function saveChapterEnds({ paths }: Globals, runner: ClusterRunner, { series }: RunningServer['hub']): void {
-  const checkpoints = new ChapterCheckpoints(paths, false);
-  let saving = Promise.resolve();
-  series.between = () => saving;
-  runner.subscribe((event, cell) => {
-    if (event.type !== 'run.finished' || !cell || !isGood(event.outcome)) return;
-    saving = saving.then(() => saveChapterEnd(checkpoints, runner, cell.step));
-  });
-}
-
 /** A plan that is wrong is no reason to stay away: the page is where it can be corrected. Nothing runs on it. */
-async function open(at: Globals): Promise<{ runner: ClusterRunner; planProblem?: string }> {
+async function open(at: Globals): Promise<{ runner: Runner; planProblem?: string }> {
   try {
-    return { runner: await openRunner(at) };
+    return { runner: await openBook(at) };
   } catch (error) {
     if (!(error instanceof KfsError) || error.code !== 'plan-invalid') throw error;
     return { runner: await openRunner(at, null), planProblem: formatError(error) };
@@ -97,14 +75,14 @@ async function open(at: Globals): Promise<{ runner: ClusterRunner; planProblem?:
 
 async function serve(
   at: Globals,
-  runner: ClusterRunner,
-  lab: LabService,
+  runner: Runner,
+  further: FurtherServices | undefined,
   port: number | undefined,
-): Promise<RunningServer<Plan>> {
+): Promise<RunningServer> {
   const site = await prepareSite(sources(at), () => {
     if (!at.json) process.stderr.write('kfs: building the pages, because something has changed\n');
   });
-  const options = { runner, further: clusterServices(runner, at.paths, lab), paths: at.paths, site };
+  const options = { runner, further, paths: at.paths, site };
   if (port !== undefined) return startServer({ ...options, port });
   try {
     return await startServer({ ...options, port: USUAL_PORT });
@@ -125,7 +103,7 @@ function watch(at: Globals, server: RunningServer): () => void {
     ...{ hub: server.hub, setSite: server.setSite, planFile: at.paths.plan },
     content: existsSync(inside) ? inside : docsFolder(at.book),
     compile: () => compileBook(at.book),
-    loadPlan: () => planOrNull(at),
+    loadPlan: () => rulesOf(at).load(at.paths),
     rebuild: () => prepareSite(sources(at)),
   });
 }
@@ -133,7 +111,7 @@ function watch(at: Globals, server: RunningServer): () => void {
 /** Some file systems have no sockets. The page works there, too. */
 function takeCommands(at: Globals, { hub }: RunningServer): Promise<() => void> {
   const refresh = async (book?: string) => {
-    planChanged({ hub, loadPlan: () => planOrNull(at) });
+    planChanged({ hub, loadPlan: () => rulesOf(at).load(at.paths) });
     if (book === undefined || book === hub.runner.manifest().digest) return;
     hub.runner.setManifest(await compileBook(at.book));
     hub.announceBook();
@@ -142,20 +120,6 @@ function takeCommands(at: Globals, { hub }: RunningServer): Promise<() => void> 
     process.stderr.write(`kfs: \`kfs run\` won't work while this runner runs: ${error.message}\n`);
     return () => {};
   });
-}
-
-const LAB_LATER = "\nkfs: the lab wasn't ready yet. The next start continues its preparation.";
-
-/** Behind the served book: nothing waits for it. A book of one's own has no use for our machines. */
-function prepareLab(at: Globals, options: StartOptions, news: LabService): LabPreparer {
-  const line = labLine(at.json);
-  const lab = new LabPreparer(labWork(at.paths), state => {
-    news.show(state);
-    line(state);
-  });
-  news.retry = () => lab.start();
-  if (options.lab && at.book === CHECKOUT) lab.start();
-  return lab;
 }
 
 /** This book's own name is the same for every version of it that is installed. */
@@ -191,14 +155,16 @@ function tell(url: string, at: Globals, options: StartOptions): void {
   if (at.json) process.stdout.write(`${JSON.stringify({ url, pid: process.pid, state: root })}\n`);
   else {
     process.stdout.write(`\n  ${paint('bold', 'The book and its runner:')} ${paint('cyan', url)}\n\n`);
-    process.stdout.write(`  Your plan, keys, and progress are in ${root}.\n`);
+    process.stdout.write(
+      `  Your ${at.isRunbook ? 'progress is' : 'plan, keys, and progress are'} in ${root}.\n`,
+    );
     process.stdout.write('  Ctrl-C ends the runner. Running steps continue.\n\n');
     tellDue(at);
   }
   if (options.open && hasDisplay()) openBrowser(url, root);
 }
 
-function goodbye(runner: ClusterRunner): string {
+function goodbye(runner: Runner): string {
   const running = runner.cells().filter(({ status }) => status === 'running');
   if (running.length === 0) return 'kfs: the runner has ended.';
   const steps = running.map(({ step, subject }) => `${step} on ${subject}`).join(', ');

@@ -55,8 +55,8 @@ function undefinedVariable(name: string, known: readonly KnownVariable[]) {
     what: `the plan doesn't define \`$${name}\``,
     why: 'the step would stop there',
     mend: near
-      ? `use \`$${near.name}\`, or another variable from \`kfs plan variables\``
-      : 'use a variable from `kfs plan variables`',
+      ? `use \`$${near.name}\``
+      : "use a variable from `kfs plan variables`, or from a runbook's book.yaml",
   };
 }
 
@@ -71,7 +71,7 @@ function outOfScope({ name, scope }: KnownVariable, on: string, forRole: string 
     return {
       what: `\`$${name}\` is used on the workstation, without a machine`,
       why: 'it could mean any of the machines',
-      mend: 'add for="…", or use one of the cluster\'s variables',
+      mend: 'add for="…", or use a variable that all machines share',
     };
   return null;
 }

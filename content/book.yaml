@@ -43,7 +43,7 @@ procedures:
 routes:
   - name: see-it-work
     title: See it work
-    about: The lab builds a cluster on this computer, and you trace a `kubectl apply` through it. The first time, add 15 to 30 minutes to build the software.
+    about: The lab builds a cluster on this computer, and you trace a `kubectl apply` through it. The first time, building the software adds up to 25 minutes.
     has: [one-machine]
     without: [one-machine/software]
     to: node-by-name

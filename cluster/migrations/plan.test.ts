@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { test } from 'node:test';
 import { proposePlan } from '../../lab/spec.ts';
 import { rehearsalPlan } from '../in-lab/rehearsal.ts';
@@ -13,8 +12,9 @@ import { ONE } from '../plan/testing/plans.ts';
 import { VERSIONS } from '../plan/versions.ts';
 import { plainData } from '../plan/yaml-text.ts';
 import { migratePlan, PLAN_FORMAT } from './plan.ts';
+import { frozen } from './testing/releases.ts';
 
-const FIRST = readFileSync(join(import.meta.dirname, '../plan/testing/first-edition.yaml'), 'utf8');
+const FIRST = readFileSync(frozen('first-edition', 'cluster.yaml'), 'utf8');
 const LIST = plainData(FIRST).versions as Record<string, string>;
 const FIVE = ['cni', 'coredns', 'registry', 'crane', 'kube_network_policies'];
 
@@ -32,6 +32,7 @@ test('a pin holds, although the first edition wrote the same number into every p
 
 test("the first edition's list pins nothing, except what the reader has changed in it", () => {
   assert.deepEqual(pinsOf(FIRST), {});
+  assert.deepEqual([LIST.kubernetes, parsed(FIRST).plan?.versions], ['1.37.2', { ...VERSIONS }]);
   assert.deepEqual(pinsOf(`${ONE}versions: ${JSON.stringify(naming(FIVE))}`), {});
   assert.deepEqual(pinsOf(FIRST.replace('etcd: 3.7.3', 'etcd: 3.7.2')), { etcd: '3.7.2' });
   assert.equal(parsed(`${ONE}versions: { etcd: 3.7.3 }`).plan?.versions.etcd, VERSIONS.etcd);

@@ -3,9 +3,11 @@
  * blocks. The first is a private key under the passphrase (PKCS #8, scrypt, AES-256). The second is a tar archive that
  * is encrypted for that key (CMS AuthEnvelopedData, AES-256-GCM).
  */
+
 import { hash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { KfsError } from '../../base/errors.ts';
+import { formsOfPassphrase } from '../migrations/key-backups.ts';
 import { readIf } from './files.ts';
 import { spawned } from './programs.ts';
 
@@ -15,7 +17,7 @@ export type Ask = (isNew: boolean) => Promise<string>;
 export const KEY_CHECKSUM = 'SHA-256 of the encrypted key';
 export const ROOT_CHECKSUM = "SHA-256 of the root's public key";
 
-/** The value of a line of text before the blocks. Files of earlier versions have no checksums. */
+/** The value of a line of text before the blocks. */
 export const headerOf = (text: string, name: string): string | undefined =>
   new RegExp(`^${name}: (\\w+)`, 'm').exec(text)?.[1];
 
@@ -44,8 +46,7 @@ export function readCandidate(file: string): string | undefined {
 
 /** The form of the passphrase that opens the key in a file, if any does. */
 export async function workingPassphrase(file: string, typed: string): Promise<string | undefined> {
-  // Earlier versions took the byte order mark of a file for a part of the passphrase.
-  for (const passphrase of [typed, `\uFEFF${typed}`]) {
+  for (const passphrase of formsOfPassphrase(typed)) {
     // With a wrong passphrase, `openssl pkey` would try several formats, and run scrypt for each.
     const { status } = await spawned('openssl', ['pkcs8', '-in', file, '-passin', 'fd:3'], { passphrase });
     if (status === 0) return passphrase;

@@ -1,4 +1,5 @@
 /** Restores a backup. It never replaces a file that exists. */
+
 import {
   existsSync,
   globSync,
@@ -15,6 +16,7 @@ import { KfsError } from '../../base/errors.ts';
 import { withLock } from '../../base/lock.ts';
 import { flush } from '../../base/replace-file.ts';
 import type { StatePaths } from '../../runner/state.ts';
+import { isDeadLink } from '../migrations/key-backups.ts';
 import { type Ask, openBackup } from './backup-file.ts';
 import { brokenLink, create, filesBelow, has, locate, unusable } from './files.ts';
 import { run } from './programs.ts';
@@ -74,8 +76,7 @@ async function unpack(archive: Buffer, into: string, note: Note): Promise<Files>
   const files: Files = new Map();
   for (const name of filesBelow(into)) {
     const path = join(into, name);
-    // Earlier versions saved links instead of their targets.
-    if (statSync(path, { throwIfNoEntry: false })?.isFile()) files.set(name, readFileSync(path));
+    if (!isDeadLink(path)) files.set(name, readFileSync(path));
     else note(`${name} wasn't restored, because the backup contains only a link to it.`);
   }
   return files;

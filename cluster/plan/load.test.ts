@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -28,14 +28,6 @@ test('a short plan is completed with defaults', () => {
 test('a pinned version replaces one default and leaves the others', () => {
   const { plan } = parsePlan(`${ONE}versions: {etcd: 3.6.9}\n`, 'cluster.yaml');
   assert.deepEqual(plan?.versions, { ...VERSIONS, etcd: '3.6.9' });
-});
-
-test('a plan of the first edition, which wrote out all versions, gets those of today', () => {
-  const written = readFileSync(join(import.meta.dirname, 'testing/first-edition.yaml'), 'utf8');
-  assert.match(written, /^ {2}kubernetes: 1\.37\.2$/m);
-  const { plan, issues } = parsePlan(written, 'cluster.yaml');
-  assert.deepEqual(issues, []);
-  assert.deepEqual(plan?.versions, { ...VERSIONS });
 });
 
 test('a MAC address may be written in any usual way and is one afterwards', () => {

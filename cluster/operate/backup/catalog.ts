@@ -4,6 +4,7 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import { KfsError } from '../../../base/errors.ts';
 import { namesNear } from '../../../base/near.ts';
+import { shouldHaveReport } from '../../migrations/backups.ts';
 import type { BackupPrograms } from './programs.ts';
 
 export type Repository = Pick<BackupPrograms, 'ask'>;
@@ -14,7 +15,7 @@ export interface Backup {
   /** The size of all files, and how much of that was new to the repository. */
   bytes: number;
   added: number;
-  /** null for a backup of an earlier edition, which wrote no reports. */
+  /** null if that is unknown. */
   complete: boolean | null;
   /** The snapshot that says what it lacks. There is none if the backup was cut off, or has been repaired since. */
   report?: string;
@@ -41,7 +42,7 @@ const volumeSchema = z.object({
   volumeMode: z.string(),
   /** Where its data is in the backup, or null if it's excluded or of a kind that isn't backed up. */
   path: z.string().nullable(),
-  /** Where its data would be without the label `kfs/backup=no`. Up to 1.0.0, that label excluded nothing. */
+  /** Where its data would be without the label `kfs/backup=no`. */
   excluded: z.string().optional(),
 });
 
@@ -76,7 +77,7 @@ export async function listBackups(repository: Repository): Promise<Backup[]> {
         time: new Date(time).toISOString(),
         bytes: summary?.total_bytes_processed ?? 0,
         added: summary?.data_added ?? 0,
-        complete: tag('run') ? (report?.tags.includes('complete') ?? false) : null,
+        complete: shouldHaveReport(tags) ? (report?.tags.includes('complete') ?? false) : null,
         ...(report && { report: report.id.slice(0, ID_LENGTH) }),
         ...(edition && { edition }),
         versions: { kubernetes: tag('kubernetes'), etcd: tag('etcd') },
@@ -122,7 +123,7 @@ export async function contentsOf(repository: Repository, backup: Backup): Promis
   });
 }
 
-/** A sentence, if the backup lacks something. Up to 1.1.0, a report said `complete` without a volume, too. */
+/** A sentence, if the backup lacks something. */
 export async function flawOf(repository: Repository, backup: Backup): Promise<string | undefined> {
   const lacks = await lacksOf(repository, backup);
   if (!lacks) return `the backup ${backup.id} counts as incomplete: it was cut off, or has been repaired`;

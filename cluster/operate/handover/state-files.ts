@@ -76,7 +76,7 @@ export async function copyState(paths: StatePaths, draft: string): Promise<void>
 
 const receiptSchema = z.object({ since: z.string(), checksums: z.record(z.string(), z.string()).optional() });
 
-/** Exists for as long as the cluster may have secrets. Earlier versions wrote none, so their checksums are unknown. */
+/** Exists for as long as the cluster may have secrets. */
 export type Receipt = z.infer<typeof receiptSchema>;
 
 const receiptFile = ({ journal }: StatePaths): string => join(dirname(journal), 'away.json');

@@ -4,6 +4,7 @@
  * In both directions, the order is the same: one side stops writing, the copy is verified and flushed, the journal's mark
  * changes, and only then does the other side begin. So `kfs install back` recovers from an interruption at any point.
  */
+
 import { globSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -20,6 +21,7 @@ import { lockJournal } from '../../../runner/journal/owner.ts';
 import { journalError } from '../../../runner/journal/sqlite-error.ts';
 import { BOOK_FOLDER, type StatePaths } from '../../../runner/state.ts';
 import { parseSums } from '../../../software/sums.ts';
+import { repairRewrittenJournal } from '../../migrations/handover.ts';
 import { adviceOnBackup } from '../../pki/unsaved.ts';
 import { loadPlan } from '../../plan/load.ts';
 import { withPlanLock } from '../../plan/lock.ts';
@@ -38,7 +40,7 @@ import {
   stateChecksums,
   writeReceipt,
 } from './state-files.ts';
-import { assertSound, repairRewrittenJournal } from './verify.ts';
+import { assertSound } from './verify.ts';
 
 type Tell = (line: string) => void;
 

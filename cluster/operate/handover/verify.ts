@@ -1,6 +1,6 @@
 /** Checks the state that comes back from the cluster. Ceph loses the unflushed writes of a machine that it evicts. */
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { copyFileSync, existsSync, lstatSync, readFileSync } from 'node:fs';
+import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { KfsError } from '../../../base/errors.ts';
 import { problemOfCopy } from '../../../runner/journal/copy.ts';
@@ -8,20 +8,7 @@ import { type StatePaths, statePaths } from '../../../runner/state.ts';
 import { isDamagedKey } from '../../pki/damage.ts';
 import { filesBelow, locate, readIf } from '../../pki/files.ts';
 import { parsePlan } from '../../plan/load.ts';
-import { SHARED } from './bundles.ts';
 import { checksumOf, isKey } from './state-files.ts';
-
-/**
- * Earlier versions replaced the state directory's path inside a small journal that they sent. The cluster couldn't open
- * that file, so if the path is the only difference, our journal has all the progress.
- */
-export function repairRewrittenJournal(draft: string, paths: StatePaths): void {
-  const copy = statePaths(draft).journal;
-  if (!existsSync(copy) || !existsSync(paths.journal)) return;
-  const root = Buffer.from(paths.root).toString('latin1');
-  const normalized = (file: string) => readFileSync(file, 'latin1').split(SHARED).join(root);
-  if (normalized(copy) === normalized(paths.journal)) copyFileSync(paths.journal, copy);
-}
 
 export function assertSound(draft: string, paths: StatePaths): void {
   const problem = problemOf(statePaths(draft), paths);

@@ -21,7 +21,7 @@ const snapshotsSchema = z.array(
   z.object({ id: z.string(), summary: z.object({ total_bytes_processed: z.number() }).optional() }),
 );
 
-/** Undefined for the backups of editions up to 1.1.0. */
+/** Undefined if the backups have none. */
 export async function findEnvelopes(backups: BackupSource): Promise<BackupSource | undefined> {
   for (const place of placesOf(backups.repository.replace(/\/$/, ''))) {
     const envelopes = backups.with(place);

@@ -1,4 +1,5 @@
 /** Reads the backups with the workstation's own restic, when no machine can do it. It never takes a lock or writes. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { execa, type Options } from 'execa';
@@ -9,6 +10,7 @@ import type { StatePaths } from '../../../runner/state.ts';
 import type { Report } from '../../../software/builder/cache.ts';
 import { builtFile } from '../../../software/built-file.ts';
 import { labRepository } from '../../in-lab/servers.ts';
+import { WITHOUT_ENVELOPE } from '../../migrations/backups.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { QUESTION_LIMIT_S, tellIfSlow } from '../backup/programs.ts';
 
@@ -26,10 +28,7 @@ const WRONG_PASSPHRASE = 12;
 
 const BY_STATUS: Record<number, [what: string, next: string]> = {
   [NO_REPOSITORY]: ['there is no repository', 'name the directory that contains `config` and `snapshots`'],
-  [WRONG_PASSPHRASE]: [
-    'the passphrase is wrong',
-    "this repository needs the machines' passphrase, which editions up to 1.1.0 had you add to your paper",
-  ],
+  [WRONG_PASSPHRASE]: ['the passphrase is wrong', WITHOUT_ENVELOPE],
 };
 
 /** Before 0.17, restic prints no sizes of snapshots, and has one status for all failures. */

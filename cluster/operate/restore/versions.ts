@@ -1,8 +1,8 @@
 /** Lets a newer edition of the book restore a backup with the Kubernetes and the etcd that wrote it. */
-import { globSync } from 'node:fs';
-import { join } from 'node:path';
+
 import { KfsError } from '../../../base/errors.ts';
 import type { StatePaths } from '../../../runner/state.ts';
+import { versionInMirror } from '../../migrations/backups.ts';
 import { planDigest, savePlan } from '../../plan/edit.ts';
 import { parsePlan, readPlanText } from '../../plan/load.ts';
 import { VERSIONS } from '../../plan/versions.ts';
@@ -21,7 +21,7 @@ export function holdVersions(
   for (const component of ['kubernetes', 'etcd'] as const) {
     const text = readPlanText(paths.plan);
     const { plan } = parsePlan(text, paths.plan);
-    const version = backup.versions[component] ?? onlyVersionIn(join(mirror, component));
+    const version = backup.versions[component] ?? versionInMirror(mirror, component);
     if (!version || !plan) {
       tell(
         `check that \`kfs plan show\` has the version of ${component} that the cluster had: ${version ?? 'unknown'}`,
@@ -51,10 +51,4 @@ export function assertBuildable(paths: StatePaths, { edition }: Backup): void {
       next: `use the backup's edition (${edition ?? 'unknown'}). If no machine or key was stolen, you can add --trust-software instead`,
     });
   }
-}
-
-/** The backups of earlier editions name no versions, but have their software. */
-function onlyVersionIn(folder: string): string | undefined {
-  const versions = globSync('[0-9]*', { cwd: folder });
-  return versions.length === 1 ? versions[0] : undefined;
 }

@@ -49,7 +49,7 @@ test('a machine in its trial is left alone', async () => {
 test('an image that is older than 30 days, or has no date, is refused', t => {
   const mirror = tempFolder(t);
   mkdirSync(join(mirror, IMAGE_PATH), { recursive: true });
-  assert.throws(() => assertRecent(mirror), { message: /earlier edition/, next: 'kfs image build --fresh' });
+  assert.throws(() => assertRecent(mirror), { message: /unknown date/, next: 'kfs image build --fresh' });
   writeFileSync(join(mirror, IMAGE_PATH, 'packages.date'), '2027-01-01\n');
   assertRecent(mirror, Date.parse('2027-01-31'));
   assert.throws(() => assertRecent(mirror, Date.parse('2027-02-01')), /updates since 2027-01-01/);

@@ -67,7 +67,7 @@ export function assertRecent(mirror: string, now = Date.now()): void {
   const file = join(mirror, IMAGE_PATH, 'packages.date');
   const day = existsSync(file) ? readFileSync(file, 'utf8').trim() : '';
   if (now - Date.parse(day) <= RECENT_MS) return;
-  const since = day ? `since ${day}` : 'since an earlier edition built it';
+  const since = day ? `since ${day}` : 'since it was built, on an unknown date';
   throw new KfsError('refused', `the mirror's image lacks Debian's security updates ${since}`, {
     next: 'kfs image build --fresh',
   });

@@ -55,6 +55,13 @@ const ROLE_WORDS = {
   node: 'that run pods',
 } as const;
 
+/** Every machine's environment has the lists of all machines. A build isn't remembered, because the checkout can change it. */
+function oncePerPlan(row: ClusterVariable): ClusterVariable {
+  const known = new WeakMap<Plan, string>();
+  const value = (plan: Plan) => known.get(plan) ?? known.set(plan, row.value(plan)).get(plan)!;
+  return row.contents === 'build' ? row : { ...row, value };
+}
+
 export const CLUSTER_VARIABLES: ClusterVariable[] = [
   variable('KFS_CLUSTER', "the cluster's name", plan => plan.name),
   variable('KFS_DOMAIN', 'the DNS domain of the machines and of the API', plan => plan.domain),
@@ -160,7 +167,7 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
     () => buildBelow(CHECKOUT, 'images/'),
     'build',
   ),
-];
+].map(oncePerPlan);
 
 export const MACHINE_VARIABLES = [
   machine('KFS_MACHINE', "the machine's name", ({ name }) => name),

@@ -1,6 +1,8 @@
 /** One run again, as it was: what came of it, its transcript in a terminal with its timing, and both to take away. */
+
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { duration } from '../../base/duration.ts';
+import { formatSize } from '../../base/words.ts';
 import { RUNS_PATH, type RunInfo } from '../../runner/protocol/messages.ts';
 import { announce } from './announce.ts';
 import { Output } from './output.tsx';
@@ -9,7 +11,7 @@ import { runner, store, useAnswer } from './runner.ts';
 import { stepHref } from './state.ts';
 import { Button, Facts, hash, Select, withCode } from './ui.tsx';
 import { useScreen } from './use-screen.ts';
-import { moment, size } from './words.ts';
+import { moment } from './words.ts';
 
 const ROWS = 24;
 /** Of a longer transcript only the end is shown: a page is no place for a gigabyte. It can be downloaded whole. */
@@ -41,7 +43,7 @@ function Run(info: RunInfo) {
     Output:
       bytes === undefined
         ? !hasOutput && outcome && 'None, because this run started no script.'
-        : `${size(bytes)}, sha256 ${info.sha256}`,
+        : `${formatSize(bytes)}, sha256 ${info.sha256}`,
     'Output of the check': judged && !judged.holds && judged.output.trim() && (
       <pre>{judged.output.trim()}</pre>
     ),

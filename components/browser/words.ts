@@ -1,4 +1,4 @@
-/** Times, sizes, and states as people say them. */
+/** Times and states as people say them. */
 import type { CellStatus } from '../../runner/protocol/messages.ts';
 
 /** `just now`, `5 min ago`, `yesterday …`: near in words, far as a date. */
@@ -12,14 +12,6 @@ export function ago(at: number, now = Date.now()): string {
 
 export const moment = (at: number): string =>
   new Date(at).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
-
-/** `812 bytes`, `3.4 kB`, `1.2 GB`. */
-export function size(bytes: number): string {
-  if (bytes < 1000) return `${bytes} byte${bytes === 1 ? '' : 's'}`;
-  const units = ['kB', 'MB', 'GB', 'TB'];
-  const power = Math.min(units.length, Math.floor(Math.log10(bytes) / 3));
-  return `${(bytes / 1000 ** power).toFixed(1)} ${units[power - 1]}`;
-}
 
 /** A message and what to do next, each as a sentence. A command among them keeps its own spelling. */
 export function withNext(message: string, next?: string): string {

@@ -26,7 +26,7 @@ export interface Feature {
 export type FeatureRule = (
   draft: Draft,
   reservedBy: (name: string | undefined, use: Use) => string | undefined,
-) => Finding[];
+) => Iterable<Finding>;
 
 /**
  * `site`: the ingress controller reads all its Secrets. `gitops`: Flux changes its objects. `person`: somebody else

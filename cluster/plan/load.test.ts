@@ -43,141 +43,49 @@ test('files of ssh are relative to the plan, and ~ is the home', () => {
   assert.equal(plan?.ssh.config, join(homedir(), 'lab.conf'));
 });
 
-const SHAPE: [why: string, from: string, to: string, finding: string][] = [
+const adding = (line: string) => ['name: home', `name: home\n${line}`] as const;
+
+const SHAPE: [from: string, to: string, finding: string][] = [
+  ['  router: 192.0.2.1\n', '', '2:1: `network.router` is missing'],
+  ['    disk: /dev/vda\n', '', '9:5: `machines[0].disk` is missing'],
+  ['  router:', '  ruoter:', '4:3: there is no field `ruoter` in `network`'],
+  ['name: home', 'name: My_Home', '1:7: `My_Home` is not a DNS label'],
+  ['192.0.2.21', '192.0.2.321', '11:14: `192.0.2.321` is not an IPv4 address'],
+  ['192.0.2.0/24', '192.0.2.7/24', "3:11: `192.0.2.7/24` doesn't start with the first address of the range"],
+  ['192.0.2.0/24', '192.0.2.0', '3:11: `192.0.2.0` is not an IPv4 range'],
+  ['52:54:00:00:00:01', '52:54:00:00:01', '10:10: `52:54:00:00:01` is not a MAC address'],
   [
-    'a field that is missing, at what it is missing from',
-    '  router: 192.0.2.1\n',
-    '',
-    '2:1: `network.router` is missing',
-  ],
-  ['a field of a machine that is missing', '    disk: /dev/vda\n', '', '9:5: `machines[0].disk` is missing'],
-  [
-    'a field that there is not, with its neighbour',
-    '  router:',
-    '  ruoter:',
-    '4:3: there is no field `ruoter` in `network`',
-  ],
-  ['a name that is no label', 'name: home', 'name: My_Home', '1:7: `My_Home` is not a DNS label'],
-  ['an address that is none', '192.0.2.21', '192.0.2.321', '11:14: `192.0.2.321` is not an IPv4 address'],
-  [
-    'a range with host bits',
-    '192.0.2.0/24',
-    '192.0.2.7/24',
-    "3:11: `192.0.2.7/24` doesn't start with the first address of the range",
-  ],
-  ['a range that is none', '192.0.2.0/24', '192.0.2.0', '3:11: `192.0.2.0` is not an IPv4 range'],
-  [
-    'a MAC that is none',
-    '52:54:00:00:00:01',
-    '52:54:00:00:01',
-    '10:10: `52:54:00:00:01` is not a MAC address',
-  ],
-  [
-    'a multicast MAC',
     '52:54:00:00:00:01',
     '53:54:00:00:00:01',
     "10:10: `53:54:00:00:00:01` doesn't belong to a single network card",
   ],
-  ['a role that there is not', 'storage, node]', 'storage, master]', '12:37: there is no role `master`'],
-  ['no role', '[etcd, control, storage, node]', '[]', '12:12: the machine has no role'],
-  ['a disk that is no path', 'disk: /dev/vda', 'disk: sda', '13:11: `sda` is not the path of a disk'],
-  [
-    'a path that leaves /dev',
-    'disk: /dev/vda',
-    'disk: /dev/../etc',
-    '13:11: `/dev/../etc` is not the path of a disk',
-  ],
-  ['a list where a text belongs', 'name: home', 'name: [home]', '1:7: `name` is a list, but it must be text'],
-  [
-    'a text where a list belongs',
-    'data: [/dev/vdb]',
-    'data: /dev/vdb',
-    '14:11: `machines[0].data` is `/dev/vdb`, but it must be a list',
-  ],
-  ['a field left empty', 'name: home', 'name:', '1:6: `name` is empty, but it must be text'],
-  ['a number where a text belongs', 'name: home', 'name: 12', '1:7: `name` is read as a number'],
-  [
-    'a time server that nobody knows',
-    '  workstation:',
-    '  time: [timeserver]\n  workstation:',
-    "5:10: `timeserver` can't be a time server",
-  ],
-  [
-    'a version with a v',
-    'name: home',
-    'name: home\nversions: {etcd: v3.7.3}',
-    '2:18: `v3.7.3` is not a version',
-  ],
-  [
-    'a version that YAML reads as a number',
-    'name: home',
-    'name: home\nversions: {etcd: 3.7}',
-    '2:18: `versions.etcd` is read as a number',
-  ],
-  [
-    'a component that there is not',
-    'name: home',
-    'name: home\nversions: {flannel: 1.0.0}',
-    '2:12: there is no field `flannel` in `versions`',
-  ],
-  [
-    'a login user with a space',
-    'name: home',
-    'name: home\nssh: {user: my self}',
-    "2:13: `my self` can't be the login user",
-  ],
-  [
-    'a key file that ssh_config cannot name',
-    'name: home',
-    'name: home\nssh: {key: a%b}',
-    "2:12: `a%b` can't be used as a file name here",
-  ],
-  [
-    'a port that there is not',
-    'name: home',
-    'name: home\nmirror: {port: 70000}',
-    '2:16: Too big: expected number to be <=65535',
-  ],
-  [
-    'a power driver that there is not',
-    '    data:',
-    '    power: wizard\n    data:',
-    '14:12: there is no power driver `wizard`',
-  ],
-  [
-    'a field that is there twice',
-    'name: home',
-    'name: home\nname: away',
-    "2:1: this isn't valid YAML: Map keys must be unique",
-  ],
-  [
-    'a port in quotes',
-    'name: home',
-    'name: home\nmirror: {port: "8080"}',
-    "2:16: `mirror.port` is text, because it's in quotes",
-  ],
-  [
-    'two plans in one file',
-    'name: home',
-    'a: b\n---\nname: home',
-    '2:1: these three dashes begin a second document',
-  ],
-  [
-    'text that is not YAML',
-    'name: home',
-    'name: "home',
-    '15:1: this isn\'t valid YAML: Missing closing "quote',
-  ],
+  ['storage, node]', 'storage, master]', '12:37: there is no role `master`'],
+  ['[etcd, control, storage, node]', '[]', '12:12: the machine has no role'],
+  ['disk: /dev/vda', 'disk: sda', '13:11: `sda` is not the path of a disk'],
+  ['disk: /dev/vda', 'disk: /dev/../etc', '13:11: `/dev/../etc` is not the path of a disk'],
+  ['name: home', 'name: [home]', '1:7: `name` is a list, but it must be text'],
+  ['data: [/dev/vdb]', 'data: /dev/vdb', '14:11: `machines[0].data` is `/dev/vdb`, but it must be a list'],
+  ['name: home', 'name:', '1:6: `name` is empty, but it must be text'],
+  ['name: home', 'name: 12', '1:7: `name` is read as a number'],
+  ['  workstation:', '  time: [timeserver]\n  workstation:', "5:10: `timeserver` can't be a time server"],
+  [...adding('versions: {etcd: v3.7.3}'), '2:18: `v3.7.3` is not a version'],
+  [...adding('versions: {etcd: 3.7}'), '2:18: `versions.etcd` is read as a number'],
+  [...adding('versions: {flannel: 1.0.0}'), '2:12: there is no field `flannel` in `versions`'],
+  [...adding('ssh: {user: my self}'), "2:13: `my self` can't be the login user"],
+  [...adding('ssh: {key: a%b}'), "2:12: `a%b` can't be used as a file name here"],
+  [...adding('mirror: {port: 70000}'), '2:16: Too big: expected number to be <=65535'],
+  ['    data:', '    power: wizard\n    data:', '14:12: there is no power driver `wizard`'],
+  [...adding('name: away'), "2:1: this isn't valid YAML: Map keys must be unique"],
+  [...adding('mirror: {port: "8080"}'), "2:16: `mirror.port` is text, because it's in quotes"],
+  ['name: home', 'a: b\n---\nname: home', '2:1: these three dashes begin a second document'],
+  ['name: home', 'name: "home', '15:1: this isn\'t valid YAML: Missing closing "quote'],
 ];
 
-for (const [why, from, to, finding] of SHAPE) {
-  test(`a wrong form is found at its place: ${why}`, () => {
-    assert.ok(
-      findings(replaced(ONE, from, to)).includes(`cluster.yaml:${finding}`),
-      findings(replaced(ONE, from, to)).join('\n'),
-    );
+for (const [from, to, finding] of SHAPE)
+  test(`a wrong form is found at its place: ${finding}`, () => {
+    const found = findings(replaced(ONE, from, to));
+    assert.ok(found.includes(`cluster.yaml:${finding}`), found.join('\n'));
   });
-}
 
 test('an empty file, a text and a list are no plan', () => {
   for (const text of ['', '# only a comment\n', 'hello\n', '- a\n']) {

@@ -19,4 +19,4 @@ export interface Finding {
   next: string;
 }
 
-export type Rule = (draft: Draft) => Finding[];
+export type Rule = (draft: Draft) => Iterable<Finding>;

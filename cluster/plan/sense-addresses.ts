@@ -3,36 +3,24 @@ import { contains, formatRange, parseAddress, parseRange } from './addresses.ts'
 import { holders, type NamedAddress, rangesOf } from './holders.ts';
 import type { Draft, Finding, Rule } from './rule.ts';
 
-const outsideSubnet: Rule = draft => {
+function* inSubnet(draft: Draft): Iterable<Finding> {
   const subnet = parseRange(draft.network?.subnet);
-  if (!subnet) return [];
+  if (!subnet) return;
   const others = rangesOf(draft).filter(({ path }) => path.length === 1);
-  return holders(draft)
-    .filter(({ address }) => !contains(subnet, address))
-    .map(({ path, words, text, address }) => {
+  for (const { path, words, text, address } of holders(draft)) {
+    const has = `${words} has ${text}, which is`;
+    if (!contains(subnet, address)) {
       const wrong = others.find(({ range }) => contains(range, address));
-      const where = wrong ? `in ${wrong.words}` : 'outside the subnet';
-      const next = `choose a free address in ${formatRange(subnet)}`;
-      return { path, what: `${words} has ${text}, which is ${where}`, next };
-    });
-};
-
-const notForHosts: Rule = draft => {
-  const subnet = parseRange(draft.network?.subnet);
-  if (!subnet || subnet.bits > 30) return [];
-  return holders(draft).flatMap(({ path, words, text, address }) => {
-    const use =
-      address === subnet.first ? 'the address of the network itself' : "the network's broadcast address";
-    if (address !== subnet.first && address !== subnet.last) return [];
-    return [
-      {
-        path,
-        what: `${words} has ${text}, which is ${use}`,
-        next: `choose an address between the first and the last of ${formatRange(subnet)}`,
-      },
-    ];
-  });
-};
+      const what = `${has} ${wrong ? `in ${wrong.words}` : 'outside the subnet'}`;
+      yield { path, what, next: `choose a free address in ${formatRange(subnet)}` };
+    } else if (subnet.bits <= 30 && (address === subnet.first || address === subnet.last)) {
+      const use =
+        address === subnet.first ? 'the address of the network itself' : "the network's broadcast address";
+      const next = `choose an address between the first and the last of ${formatRange(subnet)}`;
+      yield { path, what: `${has} ${use}`, next };
+    }
+  }
+}
 
 const addressTwice: Rule = draft => {
   const all = holders(draft);
@@ -58,13 +46,8 @@ function sharedApi(draft: Draft, api: NamedAddress, holder: NamedAddress): Findi
     ];
   const control = (draft.machines ?? []).filter(machine => machine?.roles?.includes('control'));
   if (!control.some(machine => machine?.address === api.text)) {
-    return [
-      {
-        path: api.path,
-        what: `the API has the address of ${holder.words}, which doesn't have the role control`,
-        next,
-      },
-    ];
+    const what = `the API has the address of ${holder.words}, which doesn't have the role control`;
+    return [{ path: api.path, what, next }];
   }
   if (control.length < 2) return [];
   const what = `the API has the address of ${holder.words}, but ${control.length} machines have the role control`;
@@ -85,14 +68,9 @@ const serversElsewhere: Rule = draft => {
     if (inside) return [{ path, what: `the ${words} ${text} is in ${inside.words}`, next }];
     const own = draft.machines?.find(machine => machine?.address === text);
     if (!own) return [];
-    return [
-      {
-        path,
-        what: `the ${words} ${text} is ${own.name ?? 'a machine'} in this plan, which itself needs a ${words} to start`,
-        next,
-      },
-    ];
+    const what = `the ${words} ${text} is ${own.name ?? 'a machine'} in this plan, which itself needs a ${words} to start`;
+    return [{ path, what, next }];
   });
 };
 
-export const addressRules: Rule[] = [outsideSubnet, notForHosts, addressTwice, serversElsewhere];
+export const addressRules: Rule[] = [inSubnet, addressTwice, serversElsewhere];

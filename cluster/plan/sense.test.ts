@@ -10,244 +10,94 @@ const reserving = (...reservations: [name: string, mac: string, address: string]
   );
   return replaced(ONE, 'api:', `  reservations:\n${lines.join('')}api:`);
 };
+const one = (from: string, to: string) => replaced(ONE, from, to);
 const CARD = '02:00:00:00:00:09';
 
 /** Each a plan that is right but for one line, and the line and words by which it must be found. */
-const BAD: [why: string, text: string, line: number, what: RegExp][] = [
-  ['pods in the subnet', `${ONE}pods: 192.0.2.0/23\n`, 15, /the pod range .* overlaps the subnet/],
+const BAD: [text: string, line: number, what: RegExp][] = [
+  [`${ONE}pods: 192.0.2.0/23\n`, 15, /the pod range .* overlaps the subnet/],
+  [`${ONE}services: 192.0.2.128/26\n`, 15, /the Service range .* overlaps the subnet/],
+  [`${ONE}services: 10.244.128.0/20\n`, 15, /the Service range .* overlaps the pod range/],
+  [`${ONE}pods: 10.0.0.0/8\n`, 15, /the Service range .* overlaps the pod range/],
+  [`${ONE}pods: 127.16.0.0/16\n`, 15, /overlaps 127\.0\.0\.0\/8/],
+  [`${ONE}services: 239.1.0.0/16\n`, 15, /multicast/],
+  [one('192.0.2.21', '10.77.0.21'), 11, /n1 has 10\.77\.0\.21, which is outside the subnet/],
+  [one('router: 192.0.2.1', 'router: 10.77.0.1'), 4, /the router .* outside the subnet/],
+  [one('192.0.2.10', '10.0.0.10'), 5, /the workstation .* outside the subnet/],
+  [one('192.0.2.20', '10.77.0.20'), 7, /the API .* outside the subnet/],
+  [one('192.0.2.20', '10.96.0.1'), 7, /the API .* in the Service range/],
   [
-    'Services in the subnet',
-    `${ONE}services: 192.0.2.128/26\n`,
-    15,
-    /the Service range .* overlaps the subnet/,
-  ],
-  [
-    'Services in the pods',
-    `${ONE}services: 10.244.128.0/20\n`,
-    15,
-    /the Service range .* overlaps the pod range/,
-  ],
-  [
-    'pods over the default Services',
-    `${ONE}pods: 10.0.0.0/8\n`,
-    15,
-    /the Service range .* overlaps the pod range/,
-  ],
-  ['a loopback range', `${ONE}pods: 127.16.0.0/16\n`, 15, /overlaps 127\.0\.0\.0\/8/],
-  ['a multicast range', `${ONE}services: 239.1.0.0/16\n`, 15, /multicast/],
-  [
-    'a machine outside the subnet',
-    replaced(ONE, '192.0.2.21', '10.77.0.21'),
-    11,
-    /n1 has 10\.77\.0\.21, which is outside the subnet/,
-  ],
-  [
-    'a router outside the subnet',
-    replaced(ONE, 'router: 192.0.2.1', 'router: 10.77.0.1'),
-    4,
-    /the router .* outside the subnet/,
-  ],
-  [
-    'a workstation outside the subnet',
-    replaced(ONE, '192.0.2.10', '10.0.0.10'),
-    5,
-    /the workstation .* outside the subnet/,
-  ],
-  [
-    'the API outside the subnet',
-    replaced(ONE, '192.0.2.20', '10.77.0.20'),
-    7,
-    /the API .* outside the subnet/,
-  ],
-  [
-    'the API in the Service range',
-    replaced(ONE, '192.0.2.20', '10.96.0.1'),
-    7,
-    /the API .* in the Service range/,
-  ],
-  [
-    'a machine among the other devices',
-    replaced(ONE, 'workstation: 192.0.2.10', 'devices: 192.0.2.15-192.0.2.99\n  workstation: 192.0.2.10'),
+    one('workstation: 192.0.2.10', 'devices: 192.0.2.15-192.0.2.99\n  workstation: 192.0.2.10'),
     5,
     /the range for other devices, .* contains the address of n1/,
   ],
   [
-    'other devices outside the subnet',
-    replaced(ONE, 'workstation: 192.0.2.10', 'devices: 10.77.0.1-10.77.0.9\n  workstation: 192.0.2.10'),
+    one('workstation: 192.0.2.10', 'devices: 10.77.0.1-10.77.0.9\n  workstation: 192.0.2.10'),
     5,
     /isn't inside the subnet/,
   ],
-  ['a reservation outside the subnet', reserving(['nas', CARD, '10.1.1.1']), 7, /no device in the subnet/],
-  ["a reservation of the API's address", reserving(['nas', CARD, '192.0.2.20']), 7, /the address of the API/],
-  ["a reservation of a machine's address", reserving(['nas', CARD, '192.0.2.21']), 7, /so has n1/],
+  [reserving(['nas', CARD, '10.1.1.1']), 7, /no device in the subnet/],
+  [reserving(['nas', CARD, '192.0.2.20']), 7, /the address of the API/],
+  [reserving(['nas', CARD, '192.0.2.21']), 7, /so has n1/],
+  [reserving(['nas', CARD, '192.0.2.5'], ['tv', CARD, '192.0.2.6']), 8, /MAC address .* so has nas/],
+  [one('192.0.2.21', '10.244.0.5'), 11, /n1 .* in the pod range/],
+  [one('192.0.2.21', '192.0.2.0'), 11, /the address of the network itself/],
+  [one('192.0.2.21', '192.0.2.255'), 11, /broadcast/],
+  [one('192.0.2.21', '192.0.2.1'), 11, /and so has the router/],
+  [one('192.0.2.21', '192.0.2.10'), 11, /and so has the workstation/],
+  [replaced(THREE, '192.0.2.23', '192.0.2.22'), 23, /n3 has 192\.0\.2\.22, and so has n2/],
+  [one('192.0.2.20', '192.0.2.1'), 7, /the API .* the address of the router/],
+  [one('192.0.2.20', '192.0.2.10'), 7, /the API .* the address of the workstation/],
+  [replaced(THREE, '192.0.2.20', '192.0.2.21'), 7, /the address of n1, but 3 machines/],
+  [replaced(nodeSecond(), '192.0.2.20', '192.0.2.22'), 7, /n2, which doesn't have the role control/],
   [
-    'two reservations for one card',
-    reserving(['nas', CARD, '192.0.2.5'], ['tv', CARD, '192.0.2.6']),
-    8,
-    /MAC address .* so has nas/,
-  ],
-  ['a machine in the pod range', replaced(ONE, '192.0.2.21', '10.244.0.5'), 11, /n1 .* in the pod range/],
-  [
-    'a machine with the network address',
-    replaced(ONE, '192.0.2.21', '192.0.2.0'),
-    11,
-    /the address of the network itself/,
-  ],
-  ['a machine with the broadcast address', replaced(ONE, '192.0.2.21', '192.0.2.255'), 11, /broadcast/],
-  [
-    "a machine with the router's address",
-    replaced(ONE, '192.0.2.21', '192.0.2.1'),
-    11,
-    /and so has the router/,
-  ],
-  [
-    "a machine with the workstation's address",
-    replaced(ONE, '192.0.2.21', '192.0.2.10'),
-    11,
-    /and so has the workstation/,
-  ],
-  [
-    'two machines with one address',
-    replaced(THREE, '192.0.2.23', '192.0.2.22'),
-    23,
-    /n3 has 192\.0\.2\.22, and so has n2/,
-  ],
-  [
-    "the API with the router's address",
-    replaced(ONE, '192.0.2.20', '192.0.2.1'),
-    7,
-    /the API .* the address of the router/,
-  ],
-  [
-    "the API with the workstation's address",
-    replaced(ONE, '192.0.2.20', '192.0.2.10'),
-    7,
-    /the API .* the address of the workstation/,
-  ],
-  [
-    'the API with one of three control machines',
-    replaced(THREE, '192.0.2.20', '192.0.2.21'),
-    7,
-    /the address of n1, but 3 machines/,
-  ],
-  [
-    'the API with a machine that is not control',
-    replaced(nodeSecond(), '192.0.2.20', '192.0.2.22'),
-    7,
-    /n2, which doesn't have the role control/,
-  ],
-  [
-    'a DNS server among the pods',
-    replaced(ONE, '  workstation', '  dns: [10.244.1.1]\n  workstation'),
+    one('  workstation', '  dns: [10.244.1.1]\n  workstation'),
     5,
     /the DNS server 10\.244\.1\.1 is in the pod range/,
   ],
+  [one('  workstation', '  time: [192.0.2.21]\n  workstation'), 5, /the time server 192\.0\.2\.21 is n1/],
+  [tiny(), 3, /room for 2 addresses/],
   [
-    'a time server that is a machine',
-    replaced(ONE, '  workstation', '  time: [192.0.2.21]\n  workstation'),
-    5,
-    /the time server 192\.0\.2\.21 is n1/,
-  ],
-  ['a subnet with too little room', tiny(), 3, /room for 2 addresses/],
-  [
-    'pods with too few /24s',
     `${THREE}pods: 10.244.0.0/23\n`,
     27,
     /has room for 2 machines, because each needs a \/24, but the plan has 3/,
   ],
-  ["pods smaller than one machine's", `${ONE}pods: 10.244.0.0/25\n`, 15, /has room for 0 machines/],
-  ['pods too large', `${ONE}pods: 8.0.0.0/6\n`, 15, /larger than Kubernetes can divide/],
+  [`${ONE}pods: 10.244.0.0/25\n`, 15, /has room for 0 machines/],
+  [`${ONE}pods: 8.0.0.0/6\n`, 15, /larger than Kubernetes can divide/],
+  [`${ONE}services: 10.96.0.0/29\n`, 15, /too small, because its tenth address/],
+  [`${ONE}services: 10.96.0.0/11\n`, 15, /larger than Kubernetes allows/],
+  [replaced(THREE, 'name: n3', 'name: n2'), 21, /machine 2 already has the name n2/],
   [
-    'Services without a tenth address',
-    `${ONE}services: 10.96.0.0/29\n`,
-    15,
-    /too small, because its tenth address/,
-  ],
-  ['Services too large', `${ONE}services: 10.96.0.0/11\n`, 15, /larger than Kubernetes allows/],
-  ['a name twice', replaced(THREE, 'name: n3', 'name: n2'), 21, /machine 2 already has the name n2/],
-  [
-    'a MAC twice, written in two ways',
     replaced(THREE, '52:54:00:00:00:03', '52-54-00-00-00-02'),
     22,
     /n2 already has the MAC address 52:54:00:00:00:02/,
   ],
+  [one('name: n1', 'name: workstation'), 9, /no machine can have the name `workstation`/],
+  [`${ONE}domain: cluster.local\n`, 15, /ends in \.local/],
+  [one('api:', 'api:\n  name: api.example.org'), 7, /isn't in the domain/],
+  [one('api:', 'api:\n  name: n1.kfs.home.arpa'), 7, /is also the name of the machine n1/],
+  [one('name: n1', 'name: api'), 6, /is also the name of the machine api/],
+  [one('[etcd, control', '[control'), 12, /no machine has the role etcd/],
+  [one('control, ', ''), 12, /no machine has the role control/],
+  [one(', node', ''), 12, /no machine has the role node/],
+  [replaced(THREE, 'storage, node]', 'node]'), 12, /the first machine, n1, doesn't have the role storage/],
   [
-    'a machine called like a place',
-    replaced(ONE, 'name: n1', 'name: workstation'),
-    9,
-    /no machine can have the name `workstation`/,
-  ],
-  ['a domain of multicast DNS', `${ONE}domain: cluster.local\n`, 15, /ends in \.local/],
-  [
-    'an API outside the domain',
-    replaced(ONE, 'api:', 'api:\n  name: api.example.org'),
-    7,
-    /isn't in the domain/,
-  ],
-  [
-    'an API named like a machine',
-    replaced(ONE, 'api:', 'api:\n  name: n1.kfs.home.arpa'),
-    7,
-    /is also the name of the machine n1/,
-  ],
-  [
-    'a machine named like the API',
-    replaced(ONE, 'name: n1', 'name: api'),
-    6,
-    /is also the name of the machine api/,
-  ],
-  ['no machine with etcd', replaced(ONE, '[etcd, control', '[control'), 12, /no machine has the role etcd/],
-  ['no machine with control', replaced(ONE, 'control, ', ''), 12, /no machine has the role control/],
-  ['no machine with node', replaced(ONE, ', node', ''), 12, /no machine has the role node/],
-  [
-    'a first machine without a role that another has',
-    replaced(THREE, 'storage, node]', 'node]'),
-    12,
-    /the first machine, n1, doesn't have the role storage/,
-  ],
-  [
-    'two etcd members',
-    replaced(
-      THREE,
-      '[etcd, control, storage, node]\n    disk: /dev/vda\n    data: [/dev/vdb]\n  - name: n2',
-      '[etcd, control, storage, node]\n    disk: /dev/vda\n    data: [/dev/vdb]\n  - name: n2',
-    ).replace(/\[etcd, (control, storage, node\]\n.*\n.*\n)$/, '[$1'),
+    THREE.replace(/\[etcd, (control, storage, node\]\n.*\n.*\n)$/, '[$1'),
     18,
     /2 machines have the role etcd/,
   ],
-  ['a role twice', replaced(ONE, 'node]', 'node, etcd]'), 12, /the role etcd is listed twice/],
+  [one('node]', 'node, etcd]'), 12, /the role etcd is listed twice/],
+  [one('    data: [/dev/vdb]\n', ''), 9, /n1 has the role storage but no data disk/],
+  [one('/dev/vdb', '/dev/vda'), 14, /is the system disk of n1/],
   [
-    'storage without a data disk',
-    replaced(ONE, '    data: [/dev/vdb]\n', ''),
-    9,
-    /n1 has the role storage but no data disk/,
-  ],
-  [
-    'a data disk that is the system disk',
-    replaced(ONE, '/dev/vdb', '/dev/vda'),
-    14,
-    /is the system disk of n1/,
-  ],
-  [
-    'a disk to erase whose name can change',
-    replaced(ONE, 'disk: /dev/vda', 'disk: /dev/vda\n    contents: erase'),
+    one('disk: /dev/vda', 'disk: /dev/vda\n    contents: erase'),
     14,
     /erases the disk \/dev\/vda of n1, but this name can move to another disk/,
   ],
-  ['a data disk on the system disk', replaced(ONE, '/dev/vdb', '/dev/vda3'), 14, /is the system disk of n1/],
-  ['a data disk twice', replaced(ONE, '[/dev/vdb]', '[/dev/vdb, /dev/vdb]'), 14, /listed twice/],
-  [
-    'a partition as system disk',
-    replaced(ONE, 'disk: /dev/vda', 'disk: /dev/nvme0n1p2'),
-    13,
-    /is a partition/,
-  ],
-  [
-    'a partition as data disk',
-    replaced(ONE, '/dev/vdb', '/dev/disk/by-id/ata-x-part1'),
-    14,
-    /is a partition/,
-  ],
+  [one('/dev/vdb', '/dev/vda3'), 14, /is the system disk of n1/],
+  [one('[/dev/vdb]', '[/dev/vdb, /dev/vdb]'), 14, /listed twice/],
+  [one('disk: /dev/vda', 'disk: /dev/nvme0n1p2'), 13, /is a partition/],
+  [one('/dev/vdb', '/dev/disk/by-id/ata-x-part1'), 14, /is a partition/],
 ];
 
 /** Two machines, the second no more than a node. */
@@ -263,19 +113,14 @@ function tiny(): string {
   ).replace('192.0.2.10', '192.0.2.22');
 }
 
-for (const [why, text, line, what] of BAD) {
-  test(`does not make sense: ${why}`, () => {
+for (const [text, line, what] of BAD)
+  test(`line ${line} is refused: ${what.source}`, () => {
     const { plan, issues } = parsePlan(text, 'cluster.yaml');
     assert.equal(plan, undefined);
-    const found = issues.find(issue => what.test(issue.what));
-    assert.ok(
-      found,
-      `not found; instead: ${issues.map(issue => `${issue.place.line}: ${issue.what}`).join('\n')}`,
-    );
+    const found = issues.find(issue => what.test(issue.what)) ?? assert.fail(JSON.stringify(issues));
     assert.equal(found.place.line, line, found.what);
     assert.ok(found.next.length > 5);
   });
-}
 
 const GOOD: [why: string, text: string][] = [
   ['one machine with every role', ONE],

@@ -14,4 +14,4 @@ const RULES: FeatureRule[] = [
   ...FEATURES.flatMap(({ rules = [] }) => rules),
 ];
 
-export const senseFindings = (draft: Draft): Finding[] => RULES.flatMap(rule => rule(draft, reservedBy));
+export const senseFindings = (draft: Draft): Finding[] => RULES.flatMap(rule => [...rule(draft, reservedBy)]);

@@ -3,7 +3,8 @@ import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { type BookLab, inBookLab } from '../book/book-lab.ts';
 import { holds } from '../book/trial.ts';
-import type { Counts, Suite, SuiteContext } from '../harness/suite.ts';
+import { type Counts, type Suite, type SuiteContext, sumOf } from '../harness/suite.ts';
+import { succeeded } from '../living/trials.ts';
 import { startAfterMonth } from './month.ts';
 import { renew } from './renewal.ts';
 import { leaveAlone } from './years.ts';
@@ -31,15 +32,10 @@ async function tryAll(lab: BookLab, { signal }: SuiteContext): Promise<Counts> {
   const { chapters } = await compileBook(CHECKOUT);
   const slugs = chapters.map(({ slug }) => slug);
   const done = slugs.slice(slugs.indexOf(FIRST), slugs.indexOf(END) + 1);
-  const counts: Counts = { passed: 0, failed: 0 };
-  for (const work of [() => lab.begin(), () => lab.upTo(END)]) {
-    const { status, output } = await work();
-    if (status !== 0) throw new Error(`the book fails before anything has aged:\n${output}`);
-  }
-  for (const [title, trial] of Object.entries(TRIALS)) {
-    const isRight = await holds(title, signal, () => trial(lab, done));
-    if (signal.aborted) return counts;
-    counts[isRight ? 'passed' : 'failed']++;
-  }
-  return counts;
+  succeeded(await lab.begin());
+  succeeded(await lab.upTo(END));
+  const counts: Counts[] = [];
+  for (const [title, trial] of Object.entries(TRIALS))
+    if (!signal.aborted) counts.push(await holds(title, signal, () => trial(lab, done)));
+  return sumOf(...counts);
 }

@@ -1,9 +1,9 @@
 /** The README, followed on systems that have nothing of this host. They clone the last commit. */
 import assert from 'node:assert/strict';
-import { oneTest, untilFailure } from '../book/book-run.ts';
+import { untilFailure } from '../book/book-run.ts';
 import { holds } from '../book/trial.ts';
 import { CHROMIUM, MMDEBSTRAP, SUDO } from '../harness/packages.ts';
-import { failure, type Outcome, type Part, type Suite, type SuiteContext, sumOf } from '../harness/suite.ts';
+import { type Outcome, type Part, type Suite, type SuiteContext, sumOf } from '../harness/suite.ts';
 import { EDITIONS, whyAbsent } from '../upgraded/edition.ts';
 import { type Publisher, publish } from './publisher.ts';
 import { clickToEtcd, proveStep, type Reader, reading } from './reader.ts';
@@ -85,12 +85,11 @@ async function follow(
 ): Promise<Outcome> {
   await using system = new BareSystem(kind, context);
   return await untilFailure(
-    Object.entries(trialsOf(system)).map(([name, trial]) => async () => {
-      const title = `${kind}: ${name}`;
-      return (await holds(title, context.signal, () => trial().then(() => [])))
-        ? oneTest(true)
-        : failure(title);
-    }),
+    Object.entries(trialsOf(system)).map(
+      ([name, trial]) =>
+        () =>
+          holds(`${kind}: ${name}`, context.signal, () => trial().then(() => [])),
+    ),
   );
 }
 

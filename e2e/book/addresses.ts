@@ -6,7 +6,7 @@ import { Lab } from '../../lab/lab.ts';
 import { statePaths } from '../../runner/state.ts';
 import { type Counts, sumOf } from '../harness/suite.ts';
 import { asRoot, powerOn } from './as-root.ts';
-import { oneTest, runBook, succeeds } from './book-run.ts';
+import { runBook, succeeds } from './book-run.ts';
 import { holds } from './trial.ts';
 
 /** Addresses of the lab's network that no machine of the plan has. */
@@ -74,7 +74,7 @@ async function continueElsewhere(state: string, control: string[], signal: Abort
   };
   const without = sumOf(
     await succeeds(state, ['lab', 'power', holder, 'cut'], signal),
-    oneTest(await holds('the next server answers at once, and knows the devices', signal, takesOver)),
+    await holds('the next server answers at once, and knows the devices', signal, takesOver),
     await runBook(state, [ANSWERS, '--on', other, '--force'], signal),
   );
   await powerOn(new Lab(lab), sshConfig, holder);

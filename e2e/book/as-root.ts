@@ -1,8 +1,9 @@
 /** Machines of the plan, over the pinned ssh. */
+
 import { execFile } from 'node:child_process';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import type { Lab } from '../../lab/lab.ts';
+import { until } from './trial.ts';
 
 const run = promisify(execFile);
 const MOST_BYTES = 512 * 2 ** 20;
@@ -15,14 +16,10 @@ export async function powerOn(lab: Lab, sshConfig: string, machine: string): Pro
   await lab.waitForSsh(machine, START_LIMIT_MS);
   // sshd answers first; users are let in when the file systems of the network are there. Who asks faster than each
   // 5 s is held off by sshd (PerSourcePenalties).
-  for (;;) {
-    try {
-      return void (await asRoot(sshConfig, machine, 'true'));
-    } catch (error) {
-      if (Date.now() > end) throw error;
-      await sleep(5500);
-    }
-  }
+  await until(() => asRoot(sshConfig, machine, 'true'), undefined, {
+    timeout: end - Date.now(),
+    pause: 5500,
+  });
 }
 
 /** Runs a script as root; rejects when it fails. */

@@ -5,7 +5,6 @@ import { execa } from 'execa';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { statePaths } from '../../runner/state.ts';
 import type { Counts } from '../harness/suite.ts';
-import { oneTest } from './book-run.ts';
 import { holds } from './trial.ts';
 
 const objects = (node: string, domain: string): string => `
@@ -47,5 +46,5 @@ export async function usesBlockVolume(state: string, node: string, signal: Abort
     }
     return [];
   };
-  return oneTest(await holds(`a pod on ${node} keeps its data on a block volume`, signal, trial));
+  return holds(`a pod on ${node} keeps its data on a block volume`, signal, trial);
 }

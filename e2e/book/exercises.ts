@@ -9,7 +9,7 @@ import type { Exercise } from '../../runner/book/manifest.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import type { Counts, Suite, SuiteContext } from '../harness/suite.ts';
 import { asRoot } from './as-root.ts';
-import { oneTest, untilFailure } from './book-run.ts';
+import { untilFailure } from './book-run.ts';
 import { onCluster } from './cluster.ts';
 import { holds, until } from './trial.ts';
 
@@ -36,9 +36,7 @@ export async function tryExercises(state: string, context: Context): Promise<Cou
   const chosen = exercises.filter(({ name }) => name === (context.filter ?? name));
   assert.ok(chosen.length > 0, `the book has no exercise ${context.filter}`);
   return untilFailure(
-    chosen.map(
-      one => async () => oneTest(await holds(one.title, context.signal, () => trial(state, one, context))),
-    ),
+    chosen.map(one => () => holds(one.title, context.signal, () => trial(state, one, context))),
   );
 }
 

@@ -14,7 +14,7 @@ import { NFS } from '../harness/packages.ts';
 import { type Counts, type Suite, type SuiteContext, sumOf } from '../harness/suite.ts';
 import { searchSecrets, watchMachine } from '../secrets/after-run.ts';
 import { inLab } from './book-lab.ts';
-import { firstRun, oneTest, runBook, succeeds, untilFailure } from './book-run.ts';
+import { firstRun, runBook, succeeds, untilFailure } from './book-run.ts';
 import { countControls } from './cis.ts';
 import { plantedIsFound, unexplained } from './explained.ts';
 import { inFreshLab } from './fresh-lab.ts';
@@ -129,14 +129,10 @@ async function wholeBook(state: string, record: string, context: SuiteContext): 
     const again = sumOf(
       proven,
       await runBook(state, [...from, '--twice', ...(full ? ['--no-save'] : [])], signal),
-      oneTest(
-        await holds('every file, port, and unit has a reason', signal, () => unexplained(state, signal)),
-      ),
-      oneTest(await holds('kfs explain finds what is planted', signal, () => plantedIsFound(state, signal))),
-      oneTest(await holds('pods mount a NAS', signal, () => podsMountNas(state, signal))),
-      oneTest(
-        await holds('no packet for the cluster has left it', signal, () => strayPackets(state, signal)),
-      ),
+      await holds('every file, port, and unit has a reason', signal, () => unexplained(state, signal)),
+      await holds('kfs explain finds what is planted', signal, () => plantedIsFound(state, signal)),
+      await holds('pods mount a NAS', signal, () => podsMountNas(state, signal)),
+      await holds('no packet for the cluster has left it', signal, () => strayPackets(state, signal)),
       await tracesWork(state, signal),
       await stoppedServicesReturn(state, signal),
     );

@@ -11,7 +11,7 @@ import { machinePaths } from '../../lab/paths.ts';
 import type { Suite, SuiteContext } from '../harness/suite.ts';
 import { asRoot } from './as-root.ts';
 import { type BookLab, inBookLab } from './book-lab.ts';
-import { oneTest, runBook, succeeds, untilFailure } from './book-run.ts';
+import { runBook, succeeds, untilFailure } from './book-run.ts';
 import { holds, until } from './trial.ts';
 
 /** What each must say of itself, in the order of `MODELS`. */
@@ -30,8 +30,8 @@ export const modelsSuite: Suite = {
     const { signal, output } = context;
     const { state } = book;
     const names = Object.keys(REPORTS);
-    const trial = (title: string, work: () => Promise<void>) => async () =>
-      oneTest(await holds(title, signal, () => work().then(() => [])));
+    const trial = (title: string, work: () => Promise<void>) => () =>
+      holds(title, signal, () => work().then(() => []));
     const chapters = ['--from', 'one-machine/roots-of-trust', '--to', 'one-machine/etcd'];
     const destroy = names.flatMap(name => ['--destroy', name]);
     return untilFailure([

@@ -5,7 +5,6 @@ import { execa } from 'execa';
 import type { Health } from '../../cluster/observe/health/model.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import type { Counts } from '../harness/suite.ts';
-import { oneTest } from './book-run.ts';
 import { holds } from './trial.ts';
 
 const API_LIMIT_MS = 10_000;
@@ -28,7 +27,7 @@ export async function survives(state: string, signal: AbortSignal): Promise<Coun
       ...(stdout.includes('one is missing already') ? [] : [`kfs health doesn't miss ${name}`]),
     ];
   };
-  return oneTest(await holds('the cluster survives a machine', signal, trial));
+  return holds('the cluster survives a machine', signal, trial);
 }
 
 async function withReserve(state: string, signal: AbortSignal): Promise<Health> {

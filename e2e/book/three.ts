@@ -5,7 +5,7 @@ import type { Manifest } from '../../runner/book/manifest.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { type Counts, NOTHING, type Suite } from '../harness/suite.ts';
 import { inLab } from './book-lab.ts';
-import { oneTest, runBook, succeeds, untilFailure } from './book-run.ts';
+import { runBook, succeeds, untilFailure } from './book-run.ts';
 import { inFreshLab } from './fresh-lab.ts';
 import { longApiPauses, measuredIn } from './measured.ts';
 import { countStrayPackets, strayPackets } from './outside.ts';
@@ -75,13 +75,12 @@ async function writeRecord(state: string, record: string, signal: AbortSignal): 
   return written;
 }
 
-const apiWasThere = async (record: string, signal: AbortSignal): Promise<Counts> =>
-  oneTest(await holds('the API never paused for long', signal, async () => longApiPauses(record)));
+const apiWasThere = (record: string, signal: AbortSignal): Promise<Counts> =>
+  holds('the API never paused for long', signal, async () => longApiPauses(record));
 
 /** Repeating the settings for one disk must not weaken three, and nothing may have gone to the router. */
 const staysSafe = (state: string, signal: AbortSignal): (() => Promise<Counts>)[] => [
   () => runBook(state, ['ceph-settings', '--force'], signal),
   () => succeeds(state, ['check', 'scale-copies'], signal),
-  async () =>
-    oneTest(await holds('no packet for the cluster has left it', signal, () => strayPackets(state, signal))),
+  () => holds('no packet for the cluster has left it', signal, () => strayPackets(state, signal)),
 ];

@@ -6,7 +6,6 @@ import type { Trace } from '../../cluster/observe/trace/model.ts';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { type Counts, sumOf } from '../harness/suite.ts';
-import { oneTest } from './book-run.ts';
 import { holds } from './trial.ts';
 
 type Trial = (lab: TracedLab) => Promise<string[]>;
@@ -30,7 +29,7 @@ export const stoppedServicesReturn = (state: string, signal: AbortSignal): Promi
 async function runTrials(lab: TracedLab, trials: Record<string, Trial>): Promise<Counts> {
   const counts: Counts[] = [];
   for (const [title, trial] of Object.entries(trials))
-    counts.push(oneTest(await holds(title, lab.signal, () => trial(lab))));
+    counts.push(await holds(title, lab.signal, () => trial(lab)));
   return sumOf(...counts);
 }
 

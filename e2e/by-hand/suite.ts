@@ -4,7 +4,7 @@ import { loadPlan } from '../../cluster/plan/load.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { inBookLab } from '../book/book-lab.ts';
-import { oneTest, untilFailure } from '../book/book-run.ts';
+import { untilFailure } from '../book/book-run.ts';
 import { holds } from '../book/trial.ts';
 import type { Counts, Suite } from '../harness/suite.ts';
 import { commands } from './page.ts';
@@ -55,5 +55,5 @@ async function readBook(
   ]);
 }
 
-const takePaste = async (reader: Reader, paste: Paste, signal: AbortSignal): Promise<Counts> =>
-  oneTest(await holds(`${paste.step.id}  ${paste.subject}`, signal, () => reader.take(paste).then(() => [])));
+const takePaste = (reader: Reader, paste: Paste, signal: AbortSignal): Promise<Counts> =>
+  holds(`${paste.step.id}  ${paste.subject}`, signal, () => reader.take(paste).then(() => []));

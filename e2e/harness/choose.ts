@@ -10,15 +10,10 @@ export interface Choice {
 }
 
 /** The suites that are named and those of the scopes; without either, the quick ones. `only` narrows the choice. */
-export function chooseSuites(
-  suites: Suite[],
-  names: string[],
-  choice: Choice = {},
-  reports: string[] = [],
-): Suite[] {
+export function chooseSuites(suites: Suite[], names: string[], choice: Choice = {}): Suite[] {
   const named = [...names, ...(choice.with ?? [])];
   const known = suites.map(({ name }) => name);
-  const unknown = named.filter(name => ![...known, ...reports].includes(name));
+  const unknown = named.filter(name => !known.includes(name));
   if (unknown.length > 0) {
     const whole = suites.find(({ parts }) => parts?.includes(unknown[0]!));
     const next = whole ? `run kfs test ${whole.name} --only ${unknown[0]}` : `suites are ${known.join(', ')}`;

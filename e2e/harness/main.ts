@@ -1,16 +1,10 @@
-/** What `kfs test` loads when it's called. */
-import { join } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
 import { requirementsOf } from '../../runner/publish/release/requirements.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { type Choice, chooseSuites } from './choose.ts';
 import { type RunOptions, runSuites } from './run.ts';
-import { runCommand } from './suite.ts';
 import { SUITES } from './suites.ts';
 import { dueOf, listOf, summaryOf } from './summary.ts';
-
-/** A report, which can be named like a suite. It counts as no test, because new advisories appear without any change here. */
-const FAULTS = 'faults';
 
 export const listSuites = (): string => listOf(SUITES, requirementsOf(CHECKOUT));
 
@@ -46,10 +40,8 @@ export async function runTests(
   options: Choice & RunOptions,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const suites = chooseSuites(SUITES, names, options, [FAULTS]);
+  const suites = chooseSuites(SUITES, names, options);
   const results = await runSuites(suites, options, signal);
-  if ([...names, ...(options.with ?? [])].includes(FAULTS))
-    await runCommand(join(CHECKOUT, 'kfs'), ['software', 'faults'], signal);
   if (signal.aborted) return false;
   // The process that started this suite beside others prints the summary.
   if (process.send) process.send(results, () => process.disconnect());

@@ -55,6 +55,7 @@ export interface SuiteContext {
 }
 
 export const NOTHING: Counts = { passed: 0, failed: 0 };
+export const PASSED: Counts = { passed: 1, failed: 0 };
 
 /** Adds a failed test for each line. */
 export const withFailures = (outcome: Outcome, lines: string[]): Outcome => ({

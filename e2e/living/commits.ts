@@ -2,12 +2,14 @@
  * Proves that a database of CloudNativePG keeps its commits. A pod inserts rows, and notes each acknowledged one on a
  * shared volume. By hand: `node e2e/living/commits.ts STATE start|verify [NAMESPACE/CLUSTER] [RESTORED_BACKUP]`.
  */
+
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { z } from 'zod';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { type StatePaths, statePaths } from '../../runner/state.ts';
+import { until } from '../book/trial.ts';
 import { lostCommits, parseCommits, pausesOf, type Span } from './acknowledged.ts';
 
 export interface Database {
@@ -121,15 +123,8 @@ async function look(paths: StatePaths, database: Database, signal: AbortSignal) 
   return { commits, instances: await Promise.all([primary, ...standbys].map(rowsOf)) };
 }
 
-async function patiently<T>(attempt: () => Promise<T>, signal: AbortSignal): Promise<T> {
-  for (const end = Date.now() + PATIENCE_MS; ; await sleep(15_000, undefined, { signal })) {
-    try {
-      return await attempt();
-    } catch (error) {
-      if (Date.now() > end) throw error;
-    }
-  }
-}
+const patiently = <T>(attempt: () => Promise<T>, signal: AbortSignal): Promise<T> =>
+  until(attempt, signal, { timeout: PATIENCE_MS, pause: 15_000 });
 
 /** The tag `run` is the backup's start, and restic's own time follows the last snapshot. */
 async function spanOf({ bin }: StatePaths, id: string): Promise<Span> {

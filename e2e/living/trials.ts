@@ -9,7 +9,7 @@ import { setInPlan } from '../../cluster/plan/edit.ts';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { NONE, undecidedIn } from '../../cluster/plan/safeguards.ts';
 import type { BookLab, Ended } from '../book/book-lab.ts';
-import { oneTest, untilFailure } from '../book/book-run.ts';
+import { untilFailure } from '../book/book-run.ts';
 import { holds } from '../book/trial.ts';
 import type { Counts, SuiteContext } from '../harness/suite.ts';
 import { differences, lookAt, putIn } from '../upgraded/mine.ts';
@@ -112,8 +112,8 @@ export function tryInOrder(trials: Trials, lab: BookLab, context: SuiteContext):
   return untilFailure(
     Object.entries(trials).map(
       ([title, trial]) =>
-        async () =>
-          oneTest(await holds(title, context.signal, () => trial(cluster))),
+        () =>
+          holds(title, context.signal, () => trial(cluster)),
     ),
   );
 }

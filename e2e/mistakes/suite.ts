@@ -1,9 +1,10 @@
 /** Slow: mistakes that readers make, each brought about on a lab machine; the chapter's own table must lead out of it. */
 
 import { duration } from '../../base/duration.ts';
-import { type BookLab, type Ended, inBookLab } from '../book/book-lab.ts';
+import { type BookLab, inBookLab } from '../book/book-lab.ts';
 import { holds } from '../book/trial.ts';
-import type { Counts, Part } from '../harness/suite.ts';
+import { type Counts, type Part, sumOf } from '../harness/suite.ts';
+import { succeeded } from '../living/trials.ts';
 import { MISTAKES } from './all.ts';
 import { type Mistake, tryMistake } from './mistake.ts';
 
@@ -25,25 +26,20 @@ const isAsked =
 
 /** From chapter to chapter: mistakes are made when the lab has come to the end of one. */
 async function all(lab: BookLab, chosen: Mistake[], signal: AbortSignal): Promise<Counts> {
-  const counts: Counts = { passed: 0, failed: 0 };
+  const counts: Counts[] = [];
   const place = ({ chapter, after = chapter }: Mistake): string => after;
   const chapters = [...new Set(chosen.map(place))];
-  orThrow(await lab.begin());
+  succeeded(await lab.begin());
   for (const [index, chapter] of chapters.entries()) {
     const begun = Date.now();
-    orThrow(await lab.upTo(chapter, chapters[index - 1]));
+    succeeded(await lab.upTo(chapter, chapters[index - 1]));
     say(`the book up to ${chapter}: ${duration(Date.now() - begun)}`);
     for (const mistake of chosen.filter(one => place(one) === chapter)) {
-      const isRight = await holds(`${mistake.title}: \`${mistake.row}\``, signal, () =>
-        tryMistake(lab, mistake),
+      counts.push(
+        await holds(`${mistake.title}: \`${mistake.row}\``, signal, () => tryMistake(lab, mistake)),
       );
-      if (signal.aborted) return counts;
-      counts[isRight ? 'passed' : 'failed']++;
+      if (signal.aborted) return sumOf(...counts);
     }
   }
-  return counts;
-}
-
-function orThrow({ status, output }: Ended): void {
-  if (status !== 0) throw new Error(`the book fails before a mistake is made:\n${output}`);
+  return sumOf(...counts);
 }

@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { statePaths } from '../../runner/state.ts';
 import { assignAddresses } from '../book/addresses.ts';
-import { oneTest, runBook } from '../book/book-run.ts';
+import { runBook } from '../book/book-run.ts';
 import { onCluster } from '../book/cluster.ts';
 import { figure } from '../book/figures.ts';
 import { whileWriting } from '../book/growing.ts';
@@ -48,15 +48,12 @@ const trialsOf = (name: string, titles: Record<string, string>, state: string, s
   Object.entries(titles).map(([trial, title]) => async (): Promise<Counts> => {
     const wrong = async () =>
       (await script(name, trial, state, signal)) ? [`${name} ${trial} has failed`] : [];
-    return oneTest(await holds(title, signal, wrong));
+    return holds(title, signal, wrong);
   });
 
-const neverTwoMounts = async (state: string, signal: AbortSignal): Promise<Counts> =>
-  oneTest(
-    await holds('two nodes never both mount a volume, wherever one of them pauses', signal, async () => {
-      await race(statePaths(state).sshConfig, signal);
-      return [];
-    }),
+const neverTwoMounts = (state: string, signal: AbortSignal): Promise<Counts> =>
+  holds('two nodes never both mount a volume, wherever one of them pauses', signal, () =>
+    race(statePaths(state).sshConfig, signal).then(() => []),
   );
 
 const ginkgoSuite = (name: string, file: string): Suite['run'] =>

@@ -110,11 +110,6 @@ export class SshCarrier implements Carrier {
     await Promise.all([...this.#links].map(link => link.then(end, () => {})));
   }
 
-  /** For tests: the process that holds the connection. */
-  async masterPid(): Promise<number | undefined> {
-    return (await this.#connected()).master.pid;
-  }
-
   /** The connection that there is, or a new one; never two at a time. */
   #connected(): Promise<Link> {
     if (this.#closed) throw explainSsh(this.#target, 'the runner has closed this connection');

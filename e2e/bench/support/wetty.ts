@@ -1,13 +1,14 @@
 /** WeTTY, a terminal for the browser, as a peer: fetched once through npm, reached over the same sshd as ours. */
+
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
 import { userInfo } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import type { TestSshd } from '../../../runner/machine/testing/sshd.ts';
+import { freePort } from '../../../runner/machine/testing/sshd.ts';
 
 const CHECKOUT = resolve(import.meta.dirname, '..', '..', '..');
 const FOLDER = join(CHECKOUT, 'node_modules', '.cache', 'kfs-bench', 'wetty');
@@ -99,13 +100,4 @@ export class Wetty implements AsyncDisposable {
     this.#process.kill();
     await ended;
   }
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  server.close();
-  await once(server, 'close');
-  return port;
 }

@@ -175,7 +175,7 @@ const makeKey = (file: string): void => {
 };
 
 /** A port that was free a moment ago: sshd cannot be asked which one it got. */
-async function freePort(): Promise<number> {
+export async function freePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;

@@ -25,6 +25,7 @@ import { CLUSTER_RULES } from '../../plan/for-runner.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { openState } from '../../state/open.ts';
 import { relocate } from '../../state/relocate.ts';
+import { trustRestartedPebble } from '../acme.ts';
 import { assertReplaceable } from '../real-keys.ts';
 import { holdState, stateWithDisks } from '../state.ts';
 import { possibleBeginnings } from './choose.ts';
@@ -112,6 +113,7 @@ export class ChapterCheckpoints {
     // The plan of then may have other machines than the lab has now.
     const plan = await readPlan(this.#paths.plan);
     await this.#lab.up({ plan });
+    await trustRestartedPebble(this.#paths);
     await Promise.all(
       plan.machines.map(async machine => {
         await this.#lab.power(machine.name, 'on');

@@ -4,7 +4,7 @@ import type { RunEvent } from '../events.ts';
 
 export interface ChapterTime {
   chapter: string;
-  /** From the first start of one of its steps to the last end. */
+  /** From the first start of one of its steps to the last end, without the time of other chapters in between. */
   durationMs: number;
 }
 
@@ -17,26 +17,24 @@ export function chapterTimes(
   const titleOf = new Map(
     manifest.chapters.map(({ slug, number, title }) => [slug, `${number} ${title}`.trim()]),
   );
-  const spans = new Map<string, { from: number; to: number }>();
-  const spanOfRun = new Map<string, { from: number; to: number }>();
+  const spans: { chapter: string; from: number; to: number }[] = [];
+  const spanOfRun = new Map<string, { to: number }>();
   return {
     event(event) {
       if (event.type === 'run.started') {
         const chapter = chapterOf.get(event.step);
         if (chapter === undefined) return;
-        const at = now();
-        const span = spans.get(chapter) ?? { from: at, to: at };
-        spans.set(chapter, span);
-        spanOfRun.set(event.run, span);
+        if (spans.at(-1)?.chapter !== chapter) spans.push({ chapter, from: now(), to: now() });
+        spanOfRun.set(event.run, spans.at(-1)!);
       } else if (event.type === 'run.finished') {
         const span = spanOfRun.get(event.run);
         if (span) span.to = now();
       }
     },
     end: () =>
-      [...spans].map(([slug, { from, to }]) => ({
+      [...Map.groupBy(spans, ({ chapter }) => chapter)].map(([slug, its]) => ({
         chapter: titleOf.get(slug) ?? slug,
-        durationMs: to - from,
+        durationMs: its.reduce((sum, { from, to }) => sum + to - from, 0),
       })),
   };
 }

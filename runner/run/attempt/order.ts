@@ -34,6 +34,8 @@ export interface Asked {
   upgrades?: boolean;
   /** The check has just passed, while the series held the host. The run only records that. */
   looked?: Looked;
+  /** In mode `check`: the check may take the step's time to settle. */
+  settles?: boolean;
 }
 
 const STOPPED: Verdict = { outcome: 'stopped', reason: 'you stopped the step' };
@@ -147,7 +149,10 @@ async function lookOrSilence(active: ActiveRun, script: string): Promise<Looked 
 
 async function recheck(core: Core, active: ActiveRun, asked: Asked): Promise<Verdict> {
   if (!active.step.check) return { outcome: 'refused', reason: 'this step has no check' };
-  const looked = asked.looked ?? (await look(active, active.step.check.text));
+  const { text } = active.step.check;
+  const looked =
+    asked.looked ??
+    (await (asked.settles ? settle(core, active, text, { patient: false }) : look(active, text)));
   if (!looked) return STOPPED;
   await recordLook(core, active, 'recheck', looked);
   return looked.holds ? { outcome: 'proven', reason: 'the check passes' } : checkFailed(looked);

@@ -12,6 +12,7 @@ import type { Previewed, RunResult, Selection, SeriesOptions } from '../runner.t
 import { finishedBy, whyDue } from './due.ts';
 import { Failures } from './failures.ts';
 import { FinishedChapters, isOvertaken } from './finished.ts';
+import { awaitRecovery, takesMachineDown } from './recovery.ts';
 import { runTurn, sideBySide, type Work } from './schedule.ts';
 import { expand, type Planned } from './selection.ts';
 import { checkSideBySide } from './side-checks.ts';
@@ -47,6 +48,9 @@ export async function runSeries(
   let queued = expand(core.book, core.cells(), selection);
   const finished = new FinishedChapters(core, selection, options);
   let isFinished = false;
+  /** The drill after which the machines may still be starting. */
+  let cut: Step | undefined;
+  const run = settings.runCell ?? runCell;
   const ended = new Set<string>();
   const work: Work = {
     core,
@@ -58,11 +62,13 @@ export async function runSeries(
       stillWanted(core, selection, options, planned, subject),
     run: async (planned, subject) =>
       (isFinished ? fromJournal(core, planned, subject) : undefined) ??
-      runOne(core, planned, subject, options, settings.runCell ?? runCell),
+      runOne(core, planned, subject, options, run),
     record: result => {
       results.push(result);
       ended.add(keyOf(result));
       failed.take(result);
+      const step = core.book.step(result.step);
+      if (step && result.outcome === 'done' && takesMachineDown(step)) cut ??= step;
     },
   };
   const untilAborted = (all: Promise<void>) => {
@@ -73,6 +79,11 @@ export async function runSeries(
   };
   if (options.mode === 'check' && options.keepGoing) await untilAborted(checkSideBySide(work, queued));
   while (queued.length > 0 && !options.signal?.aborted) {
+    if (cut && !queued[0]!.step.drill) {
+      await untilAborted(awaitRecovery(core, cut, options, run));
+      cut = undefined;
+      continue;
+    }
     isFinished = await finished.has(queued);
     const { turn } = queued[0]!.step;
     const isTurn = turn !== undefined && options.mode !== 'check' && !options.twice;

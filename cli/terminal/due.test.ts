@@ -28,7 +28,7 @@ test('in the last third of their lifetime there is a notice, and none before', (
   assert.equal(dueInWords(pki, inDays(2433)), undefined);
   assert.equal(
     dueInWords(pki, inDays(2434)),
-    '24 certificates are due for renewal: the first expires in 1215 days',
+    '24 certificates are due for renewal: the first expires in 1,215 days',
   );
   assert.match(dueInWords(pki, inDays(3652))!, /: the first expired \d days ago$/);
   assert.equal(dueInWords(emptyState().pki), undefined);

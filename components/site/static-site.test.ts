@@ -160,12 +160,12 @@ test('the search finds a command’s option and leads to it under the sub-path',
 }, async () => {
   const page = await open(`${BASE}before/rules/`);
   await openSearch(page);
-  await page.getByRole('dialog').getByRole('combobox').fill('--dry-run first-step');
+  await page.getByRole('dialog').getByRole('combobox').fill('status --chapters');
   const hit = page.getByRole('dialog').getByRole('option', { name: /: Step states/ });
   await hit.first().waitFor();
   await hit.first().click();
   await page.waitForURL(url => url.pathname === `${BASE}before/states/`);
-  assert.match(await page.locator('main').innerText(), /--dry-run first-step/);
+  assert.match(await page.locator('main').innerText(), /status --chapters/);
   await page.close();
 });
 

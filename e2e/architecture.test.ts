@@ -10,7 +10,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   base: [],
   software: [],
   lab: ['software'],
-  runner: ['cluster'],
+  runner: [],
   cluster: ['runner', 'lab', 'software'],
 };
 
@@ -41,11 +41,15 @@ const wrongImports = (files: string[], isWrong: (file: string, target: string) =
   );
 
 test('dependencies point one way', () => {
-  // A test may use what it needs to set up a real situation.
-  const files = sources().filter(file => layerOf(file) in MAY_IMPORT && !isTest(file));
+  // A test may use what it needs to set up a real situation, but the runner's tests prove that it stands alone.
+  const files = sources().filter(
+    file => layerOf(file) === 'runner' || (layerOf(file) in MAY_IMPORT && !isTest(file)),
+  );
+  // The pages of a test's book import components.
+  const isOfPage = (file: string, target: string) => isTest(file) && target.endsWith('.astro');
   const mayImport = (layer: string) => [layer, 'base', ...MAY_IMPORT[layer]!];
   const isWrong = (file: string, target: string) =>
-    target.includes('/') && !mayImport(layerOf(file)).includes(layerOf(target));
+    target.includes('/') && !isOfPage(file, target) && !mayImport(layerOf(file)).includes(layerOf(target));
   assert.deepEqual(wrongImports(files, isWrong), []);
 });
 

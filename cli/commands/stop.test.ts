@@ -6,9 +6,9 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
+import { openFixture } from '../../cluster/testing/runner.ts';
 import { bookFolder, step } from '../../runner/book/testing/books.ts';
 import { testBook } from '../../runner/run/testing/book.ts';
-import { openFixture } from '../../runner/run/testing/runner-fixture.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 
 const GONE = { page: 'part/second-page', text: 'sleep 300\n', check: 'false\n' };

@@ -9,9 +9,9 @@ import { readLastUpgrade, writeLastUpgrade } from '../../cluster/operate/upgrade
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { ONE } from '../../cluster/plan/testing/plans.ts';
 import { VERSIONS } from '../../cluster/plan/versions.ts';
+import { Simulation } from '../../cluster/testing/simulation.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { openJournal } from '../../runner/journal/journal.ts';
-import { Simulation } from '../../runner/run/testing/simulation.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { testFolder } from '../../software/testing/folder.ts';
 

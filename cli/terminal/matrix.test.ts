@@ -8,10 +8,10 @@ import { editPlan } from '../../cluster/plan/edit.ts';
 import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
 import { nextMachines } from '../../cluster/plan/next-machines.ts';
 import { THREE } from '../../cluster/plan/testing/plans.ts';
+import { writeFleet } from '../../cluster/testing/fleet.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import type { CellStatus } from '../../runner/events.ts';
 import { readCells } from '../../runner/run/cells/read-cells.ts';
-import { writeFleet } from '../../runner/run/testing/fleet.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { matrixText } from './matrix.ts';
 

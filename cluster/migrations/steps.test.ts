@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileBook, stepById } from '../../runner/book/compile.ts';
 import { keyOf } from '../../runner/run/cells/subjects.ts';
-import { testPlan } from '../../runner/run/testing/book.ts';
-import { Simulation } from '../../runner/run/testing/simulation.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { unsaved } from '../operate/procedure/run.ts';
 import { operatorOf } from '../operate/procedure/testing/operator.ts';
 import { upgradePrograms } from '../operate/upgrade/programs.ts';
 import { workOf } from '../operate/upgrade/work.ts';
 import type { Role } from '../plan/plan.ts';
+import { testPlan } from '../testing/plan.ts';
+import { Simulation } from '../testing/simulation.ts';
 import { MIGRATES_BEFORE } from './steps.ts';
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
@@ -22,7 +22,10 @@ const isMigration = (cell: string) => cell.split(' ')[0]! in MIGRATES_BEFORE;
 async function builtWith(...former: string[]): Promise<Simulation> {
   const steps = manifest.steps.flatMap(step => {
     if (step.id !== 'scale-spread') return step.undoes ? [] : step;
-    return [...former.map(id => ({ ...stepById(manifest, 'scale-blocklist'), id })), { ...step, digest: 'earlier' }];
+    return [
+      ...former.map(id => ({ ...stepById(manifest, 'scale-blocklist'), id })),
+      { ...step, digest: 'earlier' },
+    ];
   });
   const earlier = new Simulation({ ...manifest, steps }, three);
   await earlier.run({ what: [], to: 'scale-single' });
@@ -33,9 +36,15 @@ const workOn = ({ core }: Simulation) => workOf(core.book, core.cells(), [], tru
 const [older, newer] = [await builtWith('scale-failover', 'scale-block-driver'), await builtWith()];
 
 test('each migration has its place in an upgrade, and undoes only steps that the book no longer has', () => {
-  assert.deepEqual(migrations.map(({ id }) => id), Object.keys(MIGRATES_BEFORE));
+  assert.deepEqual(
+    migrations.map(({ id }) => id),
+    Object.keys(MIGRATES_BEFORE),
+  );
   const undone = migrations.flatMap(({ undoes }) => undoes);
-  assert.deepEqual(manifest.steps.filter(({ id }) => undone.includes(id)), []);
+  assert.deepEqual(
+    manifest.steps.filter(({ id }) => undone.includes(id)),
+    [],
+  );
 });
 
 test('an upgrade migrates a cluster once, in order, and before the steps that stand on it', async () => {

@@ -7,10 +7,10 @@ import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { chooseRoute } from '../../runner/run/chosen-route.ts';
 import type { Runner } from '../../runner/run/runner.ts';
-import { testPlan } from '../../runner/run/testing/book.ts';
-import { Simulation } from '../../runner/run/testing/simulation.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { loadComponents } from '../../software/component.ts';
+import { testPlan } from '../testing/plan.ts';
+import { Simulation } from '../testing/simulation.ts';
 import { buildAhead } from './build-ahead.ts';
 
 const manifest = await compileBook(CHECKOUT);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { testPlan } from '../../runner/run/testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import type { Role } from './plan.ts';
 import { CLUSTER_VARIABLES, followsMachines } from './variables.ts';
 

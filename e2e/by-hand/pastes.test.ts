@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
 import type { Plan, Role } from '../../cluster/plan/plan.ts';
+import { everythingDone } from '../../cluster/testing/finished.ts';
+import { testPlan } from '../../cluster/testing/plan.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { Cells } from '../../runner/run/cells/derive.ts';
 import { History } from '../../runner/run/cells/history.ts';
 import { Book, keyOf } from '../../runner/run/cells/subjects.ts';
 import { inputsOf } from '../../runner/run/environment.ts';
-import { testPlan } from '../../runner/run/testing/book.ts';
-import { everythingDone } from '../../runner/run/testing/finished.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { pastesAfterAdding, pastesOf } from './pastes.ts';
 

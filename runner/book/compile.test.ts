@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { KfsError } from '../../base/errors.ts';
-import { PLACES as PLAN_PLACES } from '../../cluster/plan/plan.ts';
 import { compileBook, findStep, readBook, readOutline, stepById } from './compile.ts';
 import { BookError } from './finding.ts';
-import { placesOf } from './rules/step-place.ts';
 import { bookFolder, brief, fence, step } from './testing/books.ts';
 
 const page = (title: string, text: string): string =>
@@ -209,5 +207,3 @@ test('a step is found by its id', async context => {
   assert.equal(findStep(manifest, 'b'), undefined);
   assert.throws(() => stepById(manifest, 'b'), { code: 'step-unknown' });
 });
-
-test("the book's places are the plan's", () => assert.deepEqual(placesOf(), [...PLAN_PLACES]));

@@ -1,6 +1,5 @@
 /** What each word of a step's attribute `when` asks of the plan, and how to say that. Pure. */
 
-import { EXAMPLES } from '../../cluster/plan/safeguards.ts';
 import type { Plan } from '../plan.ts';
 import type { Condition } from './manifest.ts';
 
@@ -83,14 +82,14 @@ export const MEANINGS: Record<Condition, Meaning> = {
     needs: 'alerts.server in the plan',
     cluster: 'a cluster that sends alerts',
     next: 'add `alerts.server` to the plan, or run `kfs lab alerts`',
-    lines: EXAMPLES.alerts,
+    lines: 'alerts:\n  server: https://ntfy.example.org/cluster\n',
   },
   backup: {
     isMet: has('backup'),
     needs: 'backup.target in the plan',
     cluster: 'a cluster with backups',
     next: 'add `backup.target` to the plan, or run `kfs lab backups`',
-    lines: EXAMPLES.backup,
+    lines: 'backup:\n  target: rest:https://attic.example.org:8000/home\n',
   },
   several: {
     isMet: plan => plan.machines.length > 1,

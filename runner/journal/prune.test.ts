@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { test } from 'node:test';
-import { testFolder } from '../../software/testing/folder.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import type { Outcome } from '../events.ts';
 import { type StatePaths, statePaths } from '../state.ts';
 import { copyJournal, problemOfCopy } from './copy.ts';
@@ -42,7 +42,7 @@ function runsIn(paths: StatePaths): string {
 }
 
 test('of passing checks in a row, the first and the last stay with their transcripts, and so does each failure', t => {
-  const paths = statePaths(testFolder(t));
+  const paths = statePaths(tempFolder(t));
   check(paths, 'abcdEFGhij');
   assert.equal(runsIn(paths), 'adEFGhj');
   assert.equal(readdirSync(paths.transcripts).sort().join('').replaceAll('.raw', ''), 'EFGadhj');
@@ -51,7 +51,7 @@ test('of passing checks in a row, the first and the last stay with their transcr
 });
 
 test('if SQLite fails halfway, nothing is deleted', t => {
-  const paths = statePaths(testFolder(t));
+  const paths = statePaths(tempFolder(t));
   check(paths, 'abc', false);
   using db = new DatabaseSync(paths.journal);
   db.exec(`CREATE TEMP TRIGGER full BEFORE DELETE ON events WHEN old.type = 'run.finished'
@@ -62,7 +62,7 @@ test('if SQLite fails halfway, nothing is deleted', t => {
 });
 
 test('a copy that was pruned elsewhere continues the journal, unless something has run here', async t => {
-  const [here, there] = [statePaths(testFolder(t)), statePaths(testFolder(t))];
+  const [here, there] = [statePaths(tempFolder(t)), statePaths(tempFolder(t))];
   check(here, 'abc', false);
   check(there, '');
   await copyJournal(here.journal, there.journal);

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { localMachine } from '../machine/local.ts';
 import type { Facts, Machine } from '../machine/machine.ts';
-import { testBook, testPlan } from './testing/book.ts';
+import { testBook } from './testing/book.ts';
+import { testPlan } from './testing/plan.ts';
 import { openFixture, outputOf, sideMachine, stateDir } from './testing/runner-fixture.ts';
 
 const MAKE = { text: 'echo made >>made\n', check: 'test -e made\n' };

@@ -1,10 +1,12 @@
 /** The rules of a turn, over real supervisors. A file `sick-NAME` makes a machine unwell. */
+
 import assert from 'node:assert/strict';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { SeriesOptions } from './runner.ts';
-import { type StepWords, testBook, testPlan, type Words } from './testing/book.ts';
+import { type StepWords, testBook, type Words } from './testing/book.ts';
+import { testPlan } from './testing/plan.ts';
 import { openFixture, stateDir } from './testing/runner-fixture.ts';
 
 const WELL = 'test ! -e ../../sick-$KFS_MACHINE\n';

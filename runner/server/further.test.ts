@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { z } from 'zod';
-import { testPlan } from '../run/testing/book.ts';
+import { testPlan } from '../run/testing/plan.ts';
 import { type FurtherServices, question } from './further.ts';
 import { Refused } from './refused.ts';
 import { BOOK, serverFixture } from './testing/server-fixture.ts';

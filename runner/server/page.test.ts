@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { CLOSE, MAX_MESSAGE, WINDOW } from '../protocol/messages.ts';
-import { testBook, testPlan } from '../run/testing/book.ts';
+import { testBook } from '../run/testing/book.ts';
+import { testPlan } from '../run/testing/plan.ts';
 import { BOOK, type Fixture, runMessage, serverFixture } from './testing/server-fixture.ts';
 import type { Visitor } from './testing/visitor.ts';
 

@@ -1,14 +1,15 @@
 /** `kfs run` over the book itself, in a state directory without a plan. The lab's cache is warm, or the test is long. */
+
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { openFixture } from '../../../cluster/testing/runner.ts';
 import { closedLab, noLab } from '../../../lab/testing/support.ts';
 import { compileBook } from '../../../runner/book/compile.ts';
 import type { Selection } from '../../../runner/run/runner.ts';
-import { openFixture } from '../../../runner/run/testing/runner-fixture.ts';
 import { CHECKOUT, statePaths } from '../../../runner/state.ts';
 import { firstPlan } from './first-plan.ts';
 

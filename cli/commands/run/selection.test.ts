@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CHECK, testBook, testPlan } from '../../../runner/run/testing/book.ts';
-import { openFixture } from '../../../runner/run/testing/runner-fixture.ts';
+import { testPlan } from '../../../cluster/testing/plan.ts';
+import { openFixture } from '../../../cluster/testing/runner.ts';
+import { CHECK, testBook } from '../../../runner/run/testing/book.ts';
 import type { Words } from '../../machine-words.ts';
 import { selectionOf } from './selection.ts';
 

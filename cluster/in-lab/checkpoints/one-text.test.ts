@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { testBook } from '../../../runner/run/testing/book.ts';
-import { openFixture } from '../../../runner/run/testing/runner-fixture.ts';
+import { openFixture } from '../../testing/runner.ts';
 import { hadOneText } from './one-text.ts';
 
 test('a lab in which a step has had another text is not what the book makes of empty disks', async t => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { testPlan } from '../../../runner/run/testing/book.ts';
 import { statePaths } from '../../../runner/state.ts';
+import { testPlan } from '../../testing/plan.ts';
 import { TraceRun } from './run.ts';
 
 const cluster = {

@@ -2,13 +2,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { replaceFile } from '../../../base/replace-file.ts';
 import { compileBook } from '../../../runner/book/compile.ts';
-import { testBook, testPlan } from '../../../runner/run/testing/book.ts';
-import { openFixture } from '../../../runner/run/testing/runner-fixture.ts';
-import { Simulation } from '../../../runner/run/testing/simulation.ts';
+import { testBook } from '../../../runner/run/testing/book.ts';
 import { CHECKOUT, statePaths } from '../../../runner/state.ts';
 import { testFolder } from '../../../software/testing/folder.ts';
 import { backupKeyFile } from '../../pki/backup-key.ts';
 import type { Role } from '../../plan/plan.ts';
+import { testPlan } from '../../testing/plan.ts';
+import { openFixture } from '../../testing/runner.ts';
+import { Simulation } from '../../testing/simulation.ts';
 import { saveKeysIfStale, whereKeysAllow } from './keys.ts';
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];

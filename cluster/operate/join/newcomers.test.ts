@@ -1,14 +1,17 @@
 /** What happens to a machine that was installed over the network, with the real engine. A file `fail-STEP` fails a step. */
+
 import assert from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { Facts, Machine } from '../../../runner/machine/machine.ts';
-import { type StepWords, testBook, testPlan } from '../../../runner/run/testing/book.ts';
-import { linesOf, openFixture, sideMachine, stateDir } from '../../../runner/run/testing/runner-fixture.ts';
+import { type StepWords, testBook } from '../../../runner/run/testing/book.ts';
+import { linesOf, sideMachine, stateDir } from '../../../runner/run/testing/runner-fixture.ts';
 import { Armings } from '../../install/arming.ts';
 import { machinesOf } from '../../install/machines.ts';
 import { Requests } from '../../install/requests.ts';
+import { testPlan } from '../../testing/plan.ts';
+import { openFixture } from '../../testing/runner.ts';
 import { forgetCaughtUp } from './absent.ts';
 import { makeConfigs } from './configs.ts';
 import { Newcomers } from './newcomers.ts';

@@ -1,11 +1,12 @@
 /** The real book's procedures, without machines. */
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileBook } from '../../../runner/book/compile.ts';
-import { testPlan } from '../../../runner/run/testing/book.ts';
-import { Simulation } from '../../../runner/run/testing/simulation.ts';
 import { CHECKOUT } from '../../../runner/state.ts';
 import type { Role } from '../../plan/plan.ts';
+import { testPlan } from '../../testing/plan.ts';
+import { Simulation } from '../../testing/simulation.ts';
 import { preconditions, startingOver } from './preconditions.ts';
 import { stepsOf, unsaved } from './run.ts';
 import { operatorOf } from './testing/operator.ts';

@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileBook } from '../../../runner/book/compile.ts';
-import { testPlan } from '../../../runner/run/testing/book.ts';
-import { Simulation } from '../../../runner/run/testing/simulation.ts';
 import { CHECKOUT } from '../../../runner/state.ts';
 import { fillSteps } from '../../known-steps.ts';
 import type { Plan, Role } from '../../plan/plan.ts';
+import { testPlan } from '../../testing/plan.ts';
+import { Simulation } from '../../testing/simulation.ts';
 import { unsaved } from '../procedure/run.ts';
 import { operatorOf } from '../procedure/testing/operator.ts';
 import { hasUsedOldKeys, rebuild as stageOf } from './rebuild.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyOf } from '../../../runner/run/cells/subjects.ts';
-import { Simulation } from '../../../runner/run/testing/simulation.ts';
 import type { Plan } from '../../plan/plan.ts';
+import { Simulation } from '../../testing/simulation.ts';
 import { unsaved } from '../procedure/run.ts';
 import { operatorOf } from '../procedure/testing/operator.ts';
 import { upgradePrograms } from './programs.ts';

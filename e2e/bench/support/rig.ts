@@ -7,9 +7,10 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
+import { testPlan } from '../../../cluster/testing/plan.ts';
 import { sshMachine } from '../../../runner/machine/ssh.ts';
 import { createRunner } from '../../../runner/run/engine.ts';
-import { testBook, testPlan } from '../../../runner/run/testing/book.ts';
+import { testBook } from '../../../runner/run/testing/book.ts';
 import { startServer } from '../../../runner/server/server.ts';
 import { statePaths } from '../../../runner/state.ts';
 

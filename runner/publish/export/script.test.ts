@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { shellQuote } from '../../../base/shell-word.ts';
 import { tempFolder } from '../../../base/testing/temp-folder.ts';
-import { renderEnv } from '../../../cluster/plan/environment.ts';
 import { compileChapter } from '../../book/chapter.ts';
 import type { Step } from '../../book/manifest.ts';
 import { exportChapter, hereDocument } from './script.ts';
@@ -28,7 +28,10 @@ function bench(chapter: string, machines = ['m1']) {
       if (step.on === 'workstation' && !step.for) return ['workstation'];
       return step.on === 'storage' ? [] : machines;
     },
-    renderEnv,
+    renderEnv: env =>
+      Object.entries(env)
+        .map(([name, value]) => `export ${name}=${shellQuote(value)}\n`)
+        .join(''),
     environment: ({ on }, subject) => ({
       KFS_CLUSTER: "it's home",
       ...(subject === 'workstation' ? {} : { KFS_MACHINE: subject }),

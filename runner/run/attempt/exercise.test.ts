@@ -1,9 +1,11 @@
 /** An exercise waits for a part that is still starting, and leaves a part alone that stays unwell. */
+
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { testBook, testPlan } from '../testing/book.ts';
+import { testBook } from '../testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import { openFixture, sideMachine, stateDir } from '../testing/runner-fixture.ts';
 
 async function breakHall(t: TestContext, isWell: string, settleMs: number) {

@@ -1,10 +1,12 @@
 /** The first machine must not bootstrap a second cluster while the members of the first one are off. */
+
 import assert from 'node:assert/strict';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { KfsError } from '../../../base/errors.ts';
-import { testBook, testPlan } from '../testing/book.ts';
+import { testBook } from '../testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import { openFixture, sideMachine, stateDir } from '../testing/runner-fixture.ts';
 
 const book = (more = '') =>

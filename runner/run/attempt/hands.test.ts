@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { KfsError } from '../../../base/errors.ts';
-import { testBook, testPlan } from '../testing/book.ts';
+import { testBook } from '../testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import { openFixture } from '../testing/runner-fixture.ts';
 
 const manifest = testBook({

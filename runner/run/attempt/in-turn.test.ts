@@ -1,10 +1,12 @@
 /** A step that the machines do one after the other, so that what they run together stays up. */
+
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { SeriesOptions } from '../runner.ts';
-import { testBook, testPlan } from '../testing/book.ts';
+import { testBook } from '../testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import { linesOf, openFixture } from '../testing/runner-fixture.ts';
 
 const turns = (text: string) =>

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CHECK, testBook, testPlan } from '../testing/book.ts';
+import { CHECK, testBook } from '../testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import { linesOf, openFixture } from '../testing/runner-fixture.ts';
 
 const install = { text: 'echo "$KFS_VERSION_ETCD" >> installed\n', check: 'test -e installed\n' };

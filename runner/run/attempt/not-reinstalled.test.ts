@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { KfsError } from '../../../base/errors.ts';
 import type { Machine } from '../../machine/machine.ts';
-import { testBook, testPlan } from '../testing/book.ts';
+import { testBook } from '../testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import { openFixture, type RunnerFixture, sideMachine, stateDir } from '../testing/runner-fixture.ts';
 
 const INSTALL = { on: 'all', handsMs: 60_000, text: '# install: plug the stick in\n', check: 'true\n' };

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import type { RunEvent } from '../../events.ts';
 import { readCells } from '../engine.ts';
-import { testBook, testPlan } from '../testing/book.ts';
+import { testBook } from '../testing/book.ts';
+import { TEST_RULES, testPlan } from '../testing/plan.ts';
 import { linesOf, openFixture, outputOf } from '../testing/runner-fixture.ts';
 
 const MAKE = { text: 'echo made >>made\n', check: 'test -e made\n' };
@@ -259,7 +259,7 @@ test('those who only look see the same cells while the runner works', async t =>
   const fixture = await openFixture(t, { manifest });
   await fixture.run('make');
   assert.deepEqual(
-    readCells({ rules: CLUSTER_RULES, manifest, plan: null, paths: fixture.paths }),
+    readCells({ rules: TEST_RULES, manifest, plan: null, paths: fixture.paths }),
     fixture.runner.cells(),
   );
 });

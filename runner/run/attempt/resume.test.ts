@@ -7,7 +7,8 @@ import { test } from 'node:test';
 import { withLink } from '../../journal/link.ts';
 import { sshMachine } from '../../machine/ssh.ts';
 import { cannotRunSshd, eventually, TestSshd } from '../../machine/testing/sshd.ts';
-import { testBook, testPlan } from '../testing/book.ts';
+import { testBook } from '../testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import { openFixture, outputOf, type RunnerFixture } from '../testing/runner-fixture.ts';
 
 const LONG = {

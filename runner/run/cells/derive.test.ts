@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CHECK, chain, testBook, testPlan, type Words } from '../testing/book.ts';
+import { CHECK, chain, testBook, type Words } from '../testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import { TestJournal } from '../testing/test-journal.ts';
 
 test('a cell is todo, then running, then done with the time of its proof', () => {

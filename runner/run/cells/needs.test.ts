@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CHECK, testBook, testPlan } from '../testing/book.ts';
+import { CHECK, testBook } from '../testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import { TestJournal } from '../testing/test-journal.ts';
 
 test('an alternative that was not chosen counts as satisfied once the other one is done', () => {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CHECK, chain, testBook, testPlan } from '../testing/book.ts';
+import { CHECK, chain, testBook } from '../testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import { TestJournal } from '../testing/test-journal.ts';
 
 test('a changed text makes a done cell stale, and a re-check that holds does not clear that', () => {

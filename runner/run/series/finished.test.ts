@@ -1,11 +1,13 @@
 /** Which checks a run leaves to the journal, and what a dry run foresees. */
+
 import assert from 'node:assert/strict';
 import { mkdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { KfsError } from '../../../base/errors.ts';
 import type { Selection, SeriesOptions } from '../runner.ts';
-import { testBook, testPlan, type Words } from '../testing/book.ts';
+import { testBook, type Words } from '../testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import { openFixture, type RunnerFixture, sideMachine, stateDir } from '../testing/runner-fixture.ts';
 
 const make = (name: string, more = {}): Words => ({

@@ -1,4 +1,5 @@
 /** What a machine that is off, slow or failing keeps from happening, and what not. Processes are real, and so is ssh. */
+
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,7 +9,8 @@ import { type TestContext, test } from 'node:test';
 import { sshMachine } from '../../machine/ssh.ts';
 import type { StatePaths } from '../../state.ts';
 import type { RunResult } from '../runner.ts';
-import { CHECK, testBook, testPlan, type Words } from '../testing/book.ts';
+import { CHECK, testBook, type Words } from '../testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import { openFixture, type RunnerFixture, sideMachine, stateDir } from '../testing/runner-fixture.ts';
 
 /** An address that never says a word, as ssh sees a machine that is stuck while it starts; or that hangs up at once. */

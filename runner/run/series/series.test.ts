@@ -3,7 +3,8 @@ import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { RunResult, Selection, SeriesOptions } from '../runner.ts';
-import { testBook, testPlan, type Words } from '../testing/book.ts';
+import { testBook, type Words } from '../testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import { linesOf, openFixture, type RunnerFixture, stateDir } from '../testing/runner-fixture.ts';
 
 const make = (name: string) => ({ text: `echo ${name} >>log\ntouch ${name}\n`, check: `test -e ${name}\n` });

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { testBook, testPlan, type Words } from '../testing/book.ts';
+import { testBook, type Words } from '../testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import { openFixture } from '../testing/runner-fixture.ts';
 import { scriptedMachine } from '../testing/scripted-machine.ts';
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { testBook, testPlan } from '../testing/book.ts';
+import { testBook } from '../testing/book.ts';
+import { testPlan } from '../testing/plan.ts';
 import { openFixture, stateDir } from '../testing/runner-fixture.ts';
 
 const book = (config: string) =>

@@ -3,16 +3,16 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import { statePaths } from '../../state.ts';
 import { createRunner } from '../engine.ts';
 import { testBook } from './book.ts';
+import { TEST_RULES } from './plan.ts';
 
 const megabytes = Number(process.argv[2]);
 const dir = mkdtempSync(join(tmpdir(), 'kfs-flood-'));
 const text = `head -c ${megabytes}M /dev/zero | tr '\\0' x\n`;
 const manifest = testBook({ a: { 'show:flood': { text, timeoutMs: 600_000 } } });
-const runner = await createRunner({ rules: CLUSTER_RULES, manifest, plan: null, paths: statePaths(dir) });
+const runner = await createRunner({ rules: TEST_RULES, manifest, plan: null, paths: statePaths(dir) });
 // A reader that is slower than the program, as a page is.
 runner.subscribe(event =>
   event.type === 'run.output' ? new Promise(resolve => setTimeout(resolve, 100)) : undefined,

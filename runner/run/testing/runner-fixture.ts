@@ -4,19 +4,20 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
-import type { ClusterRunner } from '../../../cluster/plan/for-runner.ts';
-import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
-import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Manifest } from '../../book/manifest.ts';
 import type { RunEvent } from '../../events.ts';
 import { localMachine } from '../../machine/local.ts';
 import type { Machine } from '../../machine/machine.ts';
+import type { Plan } from '../../plan.ts';
+import type { PlanRules } from '../../plan-rules.ts';
 import { type StatePaths, statePaths } from '../../state.ts';
 import { createRunner, type RunnerOptions } from '../engine.ts';
-import type { RunRequest, RunResult } from '../runner.ts';
+import type { Runner, RunRequest, RunResult } from '../runner.ts';
+import type { TestPlan } from './plan.ts';
+import { TEST_RULES } from './plan.ts';
 
-export interface RunnerFixture {
-  runner: ClusterRunner;
+export interface RunnerFixture<P extends Plan = Plan> {
+  runner: Runner<P>;
   paths: StatePaths;
   events: RunEvent[];
   /** Runs a step of the runner's book as the page would. */
@@ -28,7 +29,7 @@ export interface RunnerFixture {
   ): Promise<Extract<RunEvent, { type: T }>>;
   status(step: string, subject?: string): string | undefined;
   /** Ends this runner and opens another one in the same directory. */
-  reopen(more?: Partial<RunnerOptions<Plan>>): Promise<RunnerFixture>;
+  reopen(more?: Partial<RunnerOptions<P>>): Promise<RunnerFixture<P>>;
 }
 
 /** A temporary state directory, removed after the test. */
@@ -51,13 +52,19 @@ export const sideMachine = (paths: StatePaths, name: string): Machine =>
     workdir: join(paths.root, 'side', name),
   });
 
-export async function openFixture(
+export type FixtureOptions<P extends Plan> = Partial<RunnerOptions<P>> & { manifest: Manifest };
+
+export const openFixture = (t: TestContext, options: FixtureOptions<TestPlan>) =>
+  openFixtureWith(t, TEST_RULES, options);
+
+export async function openFixtureWith<P extends Plan>(
   t: TestContext,
-  options: Partial<RunnerOptions<Plan>> & { manifest: Manifest },
-): Promise<RunnerFixture> {
+  rules: PlanRules<P>,
+  options: FixtureOptions<P>,
+): Promise<RunnerFixture<P>> {
   const paths = options.paths ?? stateDir(t);
   const usual = (name: string) => (name === 'workstation' ? null : sideMachine(paths, name));
-  const runner = await createRunner({ rules: CLUSTER_RULES, plan: null, machines: usual, ...options, paths });
+  const runner = await createRunner({ rules, plan: null, machines: usual, ...options, paths });
   closers.set(paths.root, [...(closers.get(paths.root) ?? []), () => runner.close()]);
   const events: RunEvent[] = [];
   const waiting = new Set<() => void>();
@@ -85,22 +92,22 @@ export async function openFixture(
     status: (step, subject = 'workstation') => runner.cell(step, subject)?.status,
     reopen: async more => {
       await runner.close();
-      return openFixture(t, { ...options, paths, ...more });
+      return openFixtureWith(t, rules, { ...options, paths, ...more });
     },
   };
 }
 
-function requestFor(runner: ClusterRunner, step: string, subject: string): RunRequest {
+function requestFor(runner: Runner, step: string, subject: string): RunRequest {
   const digest = runner.manifest().steps.find(({ id }) => id === step)?.digest ?? '';
   return { step, subject, digest, mode: 'run', by: 'test' };
 }
 
 /** Lines of a file in the directory where steps of the workstation run; none while it is not there. */
-export function linesOf(fixture: RunnerFixture, file: string): string[] {
+export function linesOf(fixture: Pick<RunnerFixture, 'paths'>, file: string): string[] {
   const path = join(fixture.paths.work, file);
   return existsSync(path) ? readFileSync(path, 'utf8').trimEnd().split('\n') : [];
 }
 
 /** What a run has printed so far. */
-export const outputOf = (fixture: RunnerFixture, run: string): string =>
+export const outputOf = (fixture: Pick<RunnerFixture, 'runner'>, run: string): string =>
   Buffer.from(fixture.runner.transcript(run).bytes).toString();

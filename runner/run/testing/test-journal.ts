@@ -1,13 +1,14 @@
 /** Builds the events of a journal with short calls, and derives the cells from them. */
 
-import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
-import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Manifest, Step } from '../../book/manifest.ts';
 import type { Cell, JournalEvent, Outcome, RunMode } from '../../events.ts';
 import type { Recorded } from '../../journal/journal.ts';
+import type { Plan } from '../../plan.ts';
+import type { PlanRules } from '../../plan-rules.ts';
 import { Cells } from '../cells/derive.ts';
 import { History } from '../cells/history.ts';
 import { Book } from '../cells/subjects.ts';
+import { TEST_RULES } from './plan.ts';
 
 export interface RunOptions {
   subject?: string;
@@ -21,13 +22,15 @@ export interface RunOptions {
 export class TestJournal {
   readonly #events: JournalEvent[] = [];
   readonly #ids = new Map<string, string>();
+  readonly #rules: PlanRules;
   #manifest: Manifest;
   #plan: Plan | null;
   #values: Record<string, string> = {};
   /** As the journal keeps them: of what was run, by digest. */
   readonly #texts = new Map<string, Step>();
 
-  constructor(manifest: Manifest, plan: Plan | null = null) {
+  constructor(manifest: Manifest, plan: Plan | null = null, rules: PlanRules = TEST_RULES) {
+    this.#rules = rules;
     this.#manifest = manifest;
     this.#plan = plan;
   }
@@ -118,7 +121,7 @@ export class TestJournal {
   cells(history = new History(this.recorded())): Cells {
     const inputs = (step: Step) => this.#inputs(step.id);
     const text = (digest: string) => this.#texts.get(digest);
-    return new Cells({ book: new Book(this.#manifest, this.#plan, CLUSTER_RULES), history, inputs, text });
+    return new Cells({ book: new Book(this.#manifest, this.#plan, this.#rules), history, inputs, text });
   }
 
   cell(step: string, subject = 'workstation'): Cell {

@@ -5,10 +5,10 @@
  */
 
 import { writeSync } from 'node:fs';
-import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
 import { statePaths } from '../../state.ts';
 import { createRunner } from '../engine.ts';
 import { testBook } from './book.ts';
+import { TEST_RULES } from './plan.ts';
 
 export const VICTIM_BOOK = testBook({
   a: {
@@ -24,7 +24,7 @@ export const VICTIM_BOOK = testBook({
 
 if (import.meta.main) {
   const runner = await createRunner({
-    rules: CLUSTER_RULES,
+    rules: TEST_RULES,
     manifest: VICTIM_BOOK,
     plan: null,
     paths: statePaths(process.argv[2]!),

@@ -3,13 +3,13 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
-import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Manifest } from '../../book/manifest.ts';
 import type { RunEvent } from '../../events.ts';
 import { eventually } from '../../machine/testing/sshd.ts';
 import { createRunner } from '../../run/engine.ts';
 import { testBook } from '../../run/testing/book.ts';
+import type { TestPlan } from '../../run/testing/plan.ts';
+import { TEST_RULES } from '../../run/testing/plan.ts';
 import { sideMachine } from '../../run/testing/runner-fixture.ts';
 import { statePaths } from '../../state.ts';
 import { siteScripts } from '../csp.ts';
@@ -30,11 +30,15 @@ export function runMessage(book: Manifest, step: string, subject = 'workstation'
 }
 
 /** Each machine of the plan is a supervisor of its own on this host, so no address of the plan is contacted. */
-export async function serverFixture(manifest = BOOK, plan: Plan | null = null, further?: FurtherServices) {
+export async function serverFixture(
+  manifest = BOOK,
+  plan: TestPlan | null = null,
+  further?: FurtherServices,
+) {
   const folder = await mkdtemp(join(tmpdir(), 'kfs-server-'));
   const paths = statePaths(join(folder, 'state'));
   const machines = (name: string) => (name === 'workstation' ? null : sideMachine(paths, name));
-  const runner = await createRunner({ rules: CLUSTER_RULES, manifest, plan, paths, machines });
+  const runner = await createRunner({ rules: TEST_RULES, manifest, plan, paths, machines });
   const events: RunEvent[] = [];
   runner.subscribe(event => void events.push(event));
   const server = await startServer({ runner, further, paths, site: await writeSite(folder), port: 0 });

@@ -3,11 +3,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
-import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Ask, AskType, Question } from '../../protocol/messages.ts';
 import { createRunner } from '../../run/engine.ts';
-import { testBook, testPlan } from '../../run/testing/book.ts';
+import { testBook } from '../../run/testing/book.ts';
+import type { TestPlan } from '../../run/testing/plan.ts';
+import { TEST_RULES, testPlan } from '../../run/testing/plan.ts';
 import { scriptedMachine } from '../../run/testing/scripted-machine.ts';
 import { statePaths } from '../../state.ts';
 import { Hub } from '../hub.ts';
@@ -26,7 +26,7 @@ export const bookOf = (edition: number) =>
     },
   });
 
-const planOf = (edition: number): Plan => ({
+const planOf = (edition: number): TestPlan => ({
   ...testPlan(['etcd', 'control', 'storage', 'node'], ...(edition % 3 === 2 ? [] : [['node' as const]])),
   name: `test${edition % 2}`,
 });
@@ -41,7 +41,7 @@ export class World {
   async start(): Promise<void> {
     const machines = (name: string) => this.machines.get(name)!.machine;
     const runner = await createRunner({
-      rules: CLUSTER_RULES,
+      rules: TEST_RULES,
       manifest: this.#book,
       plan: this.#plan,
       paths: this.#paths,

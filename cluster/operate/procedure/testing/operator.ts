@@ -1,7 +1,7 @@
 /** Runs procedures in a simulation. */
 
 import { keyOf } from '../../../../runner/run/cells/subjects.ts';
-import type { Simulation } from '../../../../runner/run/testing/simulation.ts';
+import type { Simulation } from '../../../testing/simulation.ts';
 import type { Operator } from '../run.ts';
 
 /** `asked` has each cell that was run, also a proven one. The step `failing` fails if it's named. */

@@ -1,10 +1,11 @@
 /** The real book on three simulated machines, for tests of upgrades. */
+
 import { compileBook } from '../../../../runner/book/compile.ts';
-import { testPlan } from '../../../../runner/run/testing/book.ts';
-import { Simulation } from '../../../../runner/run/testing/simulation.ts';
 import { CHECKOUT } from '../../../../runner/state.ts';
 import type { Plan, Role } from '../../../plan/plan.ts';
 import { VERSIONS } from '../../../plan/versions.ts';
+import { testPlan } from '../../../testing/plan.ts';
+import { Simulation } from '../../../testing/simulation.ts';
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
 

@@ -1,20 +1,21 @@
 /** The routes of the real book, in the engine's order and without machines. */
+
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import type { Plan, Role } from '../../../cluster/plan/plan.ts';
-import { undecidedIn } from '../../../cluster/plan/safeguards.ts';
-import { compileBook } from '../../book/compile.ts';
-import { leavesOut } from '../../book/left-out.ts';
-import type { Condition, Step } from '../../book/manifest.ts';
-import { stepById } from '../../book/order.ts';
-import { isFeature, routeNamed } from '../../book/routes.ts';
-import { isComplete } from '../../events.ts';
-import { standingOf } from '../../progress.ts';
-import { CHECKOUT } from '../../state.ts';
-import { testPlan } from '../testing/book.ts';
+import { compileBook } from '../../runner/book/compile.ts';
+import { leavesOut } from '../../runner/book/left-out.ts';
+import type { Condition, Step } from '../../runner/book/manifest.ts';
+import { stepById } from '../../runner/book/order.ts';
+import { isFeature, routeNamed } from '../../runner/book/routes.ts';
+import { isComplete } from '../../runner/events.ts';
+import { standingOf } from '../../runner/progress.ts';
+import { assertDecided } from '../../runner/run/series/unplanned.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+import type { Plan, Role } from '../plan/plan.ts';
+import { undecidedIn } from '../plan/safeguards.ts';
+import { testPlan } from '../testing/plan.ts';
 import { Simulation } from '../testing/simulation.ts';
-import { assertDecided } from './unplanned.ts';
 
 const manifest = await compileBook(CHECKOUT);
 const routes = manifest.routes!;

@@ -1,23 +1,23 @@
 /** The real engine's ordering and refusals without machines: every step succeeds if its needs are proven. */
 
-import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
-import type { Plan } from '../../../cluster/plan/plan.ts';
-import type { Manifest } from '../../book/manifest.ts';
-import type { JournalEvent } from '../../events.ts';
-import type { Recorded } from '../../journal/journal.ts';
-import type { Machine } from '../../machine/machine.ts';
-import { statePaths } from '../../state.ts';
-import { unprovenNeed } from '../attempt/unproven-need.ts';
-import { Cells } from '../cells/derive.ts';
-import { type Book, hostOf, keyOf } from '../cells/subjects.ts';
-import { Core } from '../core.ts';
-import { inputsOf } from '../environment.ts';
-import { Hosts } from '../hosts.ts';
-import type { RunRequest, RunResult, Selection } from '../runner.ts';
-import { joining } from '../series/joining.ts';
-import { inRounds, type Obstacle } from '../series/rounds.ts';
-import { runSeries } from '../series/series.ts';
-import { interrupts } from '../turns.ts';
+import type { Manifest } from '../../runner/book/manifest.ts';
+import type { JournalEvent } from '../../runner/events.ts';
+import type { Recorded } from '../../runner/journal/journal.ts';
+import type { Machine } from '../../runner/machine/machine.ts';
+import { unprovenNeed } from '../../runner/run/attempt/unproven-need.ts';
+import { Cells } from '../../runner/run/cells/derive.ts';
+import { type Book, hostOf, keyOf } from '../../runner/run/cells/subjects.ts';
+import { Core } from '../../runner/run/core.ts';
+import { inputsOf } from '../../runner/run/environment.ts';
+import { Hosts } from '../../runner/run/hosts.ts';
+import type { RunRequest, RunResult, Selection } from '../../runner/run/runner.ts';
+import { joining } from '../../runner/run/series/joining.ts';
+import { inRounds, type Obstacle } from '../../runner/run/series/rounds.ts';
+import { runSeries } from '../../runner/run/series/series.ts';
+import { interrupts } from '../../runner/run/turns.ts';
+import { statePaths } from '../../runner/state.ts';
+import { CLUSTER_RULES } from '../plan/for-runner.ts';
+import type { Plan } from '../plan/plan.ts';
 
 const WELL = {
   facts: async () => ({ machineId: '' }),

@@ -2,19 +2,20 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
-import type { Plan, Role } from '../../../cluster/plan/plan.ts';
-import { compileBook } from '../../book/compile.ts';
-import type { Manifest } from '../../book/manifest.ts';
-import type { JournalEvent } from '../../events.ts';
-import { CHECKOUT, statePaths } from '../../state.ts';
-import { Cells } from '../cells/derive.ts';
-import { History } from '../cells/history.ts';
-import { Book, type CellRef, hostOf } from '../cells/subjects.ts';
-import { inputsOf } from '../environment.ts';
-import { CHECK, testBook, testPlan } from '../testing/book.ts';
+import { compileBook } from '../../runner/book/compile.ts';
+import type { Manifest } from '../../runner/book/manifest.ts';
+import type { JournalEvent } from '../../runner/events.ts';
+import { Cells } from '../../runner/run/cells/derive.ts';
+import { History } from '../../runner/run/cells/history.ts';
+import { Book, type CellRef, hostOf } from '../../runner/run/cells/subjects.ts';
+import { inputsOf } from '../../runner/run/environment.ts';
+import { joining } from '../../runner/run/series/joining.ts';
+import { CHECK, testBook } from '../../runner/run/testing/book.ts';
+import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import { CLUSTER_RULES } from '../plan/for-runner.ts';
+import type { Plan, Role } from '../plan/plan.ts';
 import { everythingDone } from '../testing/finished.ts';
-import { joining } from './joining.ts';
+import { testPlan } from '../testing/plan.ts';
 
 const manifest = await compileBook(CHECKOUT);
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];

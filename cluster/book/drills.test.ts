@@ -1,14 +1,15 @@
 /** Which drills of the real book a selection contains. */
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Role } from '../../../cluster/plan/plan.ts';
-import { compileBook } from '../../book/compile.ts';
-import { CHECKOUT } from '../../state.ts';
-import type { Selection } from '../runner.ts';
-import { testPlan } from '../testing/book.ts';
+import { compileBook } from '../../runner/book/compile.ts';
+import type { Selection } from '../../runner/run/runner.ts';
+import { leftOut } from '../../runner/run/series/selection.ts';
+import { preview } from '../../runner/run/series/series.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+import type { Role } from '../plan/plan.ts';
+import { testPlan } from '../testing/plan.ts';
 import { Simulation } from '../testing/simulation.ts';
-import { leftOut } from './selection.ts';
-import { preview } from './series.ts';
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
 const PLAN = testPlan(ALL, ALL, ALL);

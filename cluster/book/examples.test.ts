@@ -1,10 +1,11 @@
 /** The real book, after the reader has removed its examples. */
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Role } from '../../../cluster/plan/plan.ts';
-import { compileBook } from '../../book/compile.ts';
-import { CHECKOUT } from '../../state.ts';
-import { testPlan } from '../testing/book.ts';
+import { compileBook } from '../../runner/book/compile.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+import type { Role } from '../plan/plan.ts';
+import { testPlan } from '../testing/plan.ts';
 import { Simulation } from '../testing/simulation.ts';
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];

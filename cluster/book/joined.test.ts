@@ -2,18 +2,19 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
-import type { Role } from '../../../cluster/plan/plan.ts';
-import { compileBook } from '../../book/compile.ts';
-import { CHECKOUT, statePaths } from '../../state.ts';
-import { Cells } from '../cells/derive.ts';
-import { History } from '../cells/history.ts';
-import { needsOf } from '../cells/needs.ts';
-import { Book } from '../cells/subjects.ts';
-import { inputsOf } from '../environment.ts';
-import { CHECK, testBook, testPlan } from '../testing/book.ts';
+import { compileBook } from '../../runner/book/compile.ts';
+import { Cells } from '../../runner/run/cells/derive.ts';
+import { History } from '../../runner/run/cells/history.ts';
+import { needsOf } from '../../runner/run/cells/needs.ts';
+import { Book } from '../../runner/run/cells/subjects.ts';
+import { inputsOf } from '../../runner/run/environment.ts';
+import { CHECK, testBook } from '../../runner/run/testing/book.ts';
+import { TestJournal } from '../../runner/run/testing/test-journal.ts';
+import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import { CLUSTER_RULES } from '../plan/for-runner.ts';
+import type { Role } from '../plan/plan.ts';
 import { everythingDone } from '../testing/finished.ts';
-import { TestJournal } from '../testing/test-journal.ts';
+import { testPlan } from '../testing/plan.ts';
 
 const manifest = await compileBook(CHECKOUT);
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
@@ -63,7 +64,7 @@ const LISTING = testBook({
 });
 
 test('a longer list of machines makes its own step stale; running it again changes nothing for what stands on it', () => {
-  const journal = new TestJournal(LISTING);
+  const journal = new TestJournal(LISTING, null, CLUSTER_RULES);
   journal.values({ KFS_MACHINES: 'n1' });
   journal.done('list');
   journal.done('after');
@@ -74,7 +75,7 @@ test('a longer list of machines makes its own step stale; running it again chang
 });
 
 test('a machine that is another in a list makes stale what stands on the step as well', () => {
-  const journal = new TestJournal(LISTING);
+  const journal = new TestJournal(LISTING, null, CLUSTER_RULES);
   journal.values({ KFS_MACHINES: 'n1 n2' });
   journal.done('list');
   journal.done('after');
@@ -86,7 +87,7 @@ test('a step of the cluster that was done once does not wait for a machine that 
   const book = testBook({
     a: { 'step:key': { ...CHECK, on: 'node' }, 'step:token': { ...CHECK, needs: ['key'] } },
   });
-  const one = new TestJournal(book, testPlan(['node'], ['node']));
+  const one = new TestJournal(book, testPlan(['node'], ['node']), CLUSTER_RULES);
   const unproven = () => one.cells().unproven(one.step('token'), 'workstation');
   one.done('key', { subject: 'n1' });
   assert.deepEqual(unproven(), [{ step: 'key', subject: 'n2' }]);

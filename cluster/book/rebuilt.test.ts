@@ -4,16 +4,16 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { before, test } from 'node:test';
-import { tempFolder } from '../../../base/testing/temp-folder.ts';
-import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
-import { CLUSTER_VARIABLES, WORKSTATION_VARIABLES } from '../../../cluster/plan/variables.ts';
-import { compileBook } from '../../book/compile.ts';
-import type { Manifest } from '../../book/manifest.ts';
-import { isComplete } from '../../events.ts';
-import { CHECKOUT } from '../../state.ts';
-import { testPlan } from '../testing/book.ts';
-import { TestJournal } from '../testing/test-journal.ts';
-import { Book } from './subjects.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
+import { compileBook } from '../../runner/book/compile.ts';
+import type { Manifest } from '../../runner/book/manifest.ts';
+import { isComplete } from '../../runner/events.ts';
+import { Book } from '../../runner/run/cells/subjects.ts';
+import { TestJournal } from '../../runner/run/testing/test-journal.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+import { CLUSTER_RULES } from '../plan/for-runner.ts';
+import { CLUSTER_VARIABLES, WORKSTATION_VARIABLES } from '../plan/variables.ts';
+import { testPlan } from '../testing/plan.ts';
 
 const PLAN = testPlan(['etcd', 'control', 'storage', 'node']);
 const THREE = testPlan(...PLAN.machines.concat(PLAN.machines, PLAN.machines).map(({ roles }) => roles));
@@ -63,7 +63,7 @@ before(async () => {
 
 /** A cluster on which all was done with the first build of everything. */
 function finished(plan = PLAN): { journal: TestJournal; stale(): string[] } {
-  const journal = new TestJournal(book, plan);
+  const journal = new TestJournal(book, plan, CLUSTER_RULES);
   journal.values(Object.fromEntries(BUILDS.map(name => [name, 'first'])));
   const places = new Book(book, plan, CLUSTER_RULES);
   for (const { id } of book.steps.filter(({ unless }) => !unless))

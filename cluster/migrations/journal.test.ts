@@ -5,15 +5,15 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { tempFolder } from '../../base/testing/temp-folder.ts';
-import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
-import { loadPlan } from '../../cluster/plan/load.ts';
-import { compileBook } from '../book/compile.ts';
-import { readCells } from '../run/cells/read-cells.ts';
-import { CHECKOUT, statePaths } from '../state.ts';
-import { readTranscript } from './transcript.ts';
+import { compileBook } from '../../runner/book/compile.ts';
+import { readTranscript } from '../../runner/journal/transcript.ts';
+import { readCells } from '../../runner/run/cells/read-cells.ts';
+import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import { CLUSTER_RULES } from '../plan/for-runner.ts';
+import { loadPlan } from '../plan/load.ts';
 
 /** Made by `kfs run` of that edition, from the first step to `plan-env`. */
-const LEFT = join(import.meta.dirname, 'testing', 'first-edition');
+const LEFT = join(import.meta.dirname, 'testing', 'first-journal');
 
 test('a reader in the middle of the first edition sees the same progress in this one', async t => {
   const paths = statePaths(tempFolder(t));

@@ -1,13 +1,13 @@
 /** Many machines without one: a journal as if each had done its part of the book. */
 
-import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
-import type { Plan } from '../../../cluster/plan/plan.ts';
-import type { Manifest } from '../../book/manifest.ts';
-import type { CellStatus, Outcome } from '../../events.ts';
-import { openJournal } from '../../journal/journal.ts';
-import type { StatePaths } from '../../state.ts';
-import { Book } from '../cells/subjects.ts';
-import { inputsOf } from '../environment.ts';
+import type { Manifest } from '../../runner/book/manifest.ts';
+import type { CellStatus, Outcome } from '../../runner/events.ts';
+import { openJournal } from '../../runner/journal/journal.ts';
+import { Book } from '../../runner/run/cells/subjects.ts';
+import { inputsOf } from '../../runner/run/environment.ts';
+import type { StatePaths } from '../../runner/state.ts';
+import { CLUSTER_RULES } from '../plan/for-runner.ts';
+import type { Plan } from '../plan/plan.ts';
 
 const OUTCOMES: Partial<Record<CellStatus, Outcome>> = {
   done: 'done',

@@ -1,11 +1,11 @@
 /** A reader who has come to the end of the book, and has kept its examples. */
 
-import { CLUSTER_RULES } from '../../../cluster/plan/for-runner.ts';
-import type { Plan } from '../../../cluster/plan/plan.ts';
-import type { JournalEvent } from '../../events.ts';
-import { statePaths } from '../../state.ts';
-import type { Book } from '../cells/subjects.ts';
-import { inputsOf } from '../environment.ts';
+import type { JournalEvent } from '../../runner/events.ts';
+import type { Book } from '../../runner/run/cells/subjects.ts';
+import { inputsOf } from '../../runner/run/environment.ts';
+import { statePaths } from '../../runner/state.ts';
+import { CLUSTER_RULES } from '../plan/for-runner.ts';
+import type { Plan } from '../plan/plan.ts';
 
 /** A journal in which each cell was run once, in the book's order. `seen`: identities of machines that were seen before. */
 export function everythingDone(

@@ -1,11 +1,12 @@
 /** From the end of every chapter of the real book, joining is never refused and proves what `kfs run` would. */
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Plan, Role } from '../../../cluster/plan/plan.ts';
-import { compileBook } from '../../book/compile.ts';
-import { CHECKOUT } from '../../state.ts';
-import { keyOf } from '../cells/subjects.ts';
-import { testPlan } from '../testing/book.ts';
+import { compileBook } from '../../runner/book/compile.ts';
+import { keyOf } from '../../runner/run/cells/subjects.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+import type { Plan, Role } from '../plan/plan.ts';
+import { testPlan } from '../testing/plan.ts';
 import { Simulation } from '../testing/simulation.ts';
 
 const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];

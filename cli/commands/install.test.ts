@@ -1,10 +1,12 @@
 /** `kfs install arm` with a book that only writes configs. */
+
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
+import { replaceFile } from '../../base/replace-file.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { IMAGE_PATH } from '../../software/os-image/place.ts';
 
@@ -23,13 +25,9 @@ test -s "$KFS_STATE/os/$KFS_MACHINE.ign"
 `;
 
 test('other hardware under a known name is armed with a config for that hardware', t => {
-  const cwd = mkdtempSync(join(tmpdir(), 'kfs-arm-'));
-  t.after(() => rmSync(cwd, { recursive: true, force: true }));
+  const cwd = tempFolder(t);
   const read = (file: string) => readFileSync(join(cwd, file), 'utf8');
-  const put = (file: string, text: string) => {
-    mkdirSync(dirname(join(cwd, file)), { recursive: true });
-    writeFileSync(join(cwd, file), text);
-  };
+  const put = (file: string, text: string) => replaceFile(join(cwd, file), text);
   const at = ['--book', join(cwd, 'book'), '--state', cwd];
   const kfs = (words: string) => execFileSync(join(CHECKOUT, 'kfs'), [...at, ...words.split(' ')]);
   put('book/docs/1-one.mdx', PAGE);

@@ -1,17 +1,14 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { PLAN } from '../../cluster/pki/testing/lab.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 
-const state = mkdtempSync(join(tmpdir(), 'kfs-pki-cli-'));
-const folders = mkdtempSync(join(tmpdir(), 'kfs-pki-cli-'));
-after(() => {
-  for (const folder of [state, folders]) rmSync(folder, { recursive: true, force: true });
-});
+const state = tempFolder();
+const folders = tempFolder();
 
 /** The command as a person would give it; `input` is standard input. */
 function kfs(args: string[], { input = '', folder = state } = {}) {

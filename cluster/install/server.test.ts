@@ -1,10 +1,12 @@
 /** Real certificates, a real TLS server, and curl as the installer calls it. */
+
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdirSync, rmdirSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { after, type TestContext, test } from 'node:test';
 import { promisify } from 'node:util';
+import { replaceFile } from '../../base/replace-file.ts';
 import { IMAGE_PATH } from '../../software/os-image/place.ts';
 import { cleanUp, fullState } from '../pki/testing/lab.ts';
 import { Armings, type InstallMachine } from './arming.ts';
@@ -24,13 +26,9 @@ const DIGEST = 'd'.repeat(64);
 async function workstation(t: TestContext) {
   const { root, pki } = fullState();
   const at = (...parts: string[]) => join(root, ...parts);
-  const put = (file: string, text: string) => {
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, text);
-  };
-  put(at('mirror', IMAGE_PATH, 'os.raw.zst.sha256'), `${DIGEST}  os.raw.zst\n`);
-  put(at('mirror', IMAGE_PATH, 'os.raw.size'), '4096\n');
-  put(at('os', 'n1.ign'), '{"the": "host key"}\n');
+  replaceFile(at('mirror', IMAGE_PATH, 'os.raw.zst.sha256'), `${DIGEST}  os.raw.zst\n`);
+  replaceFile(at('mirror', IMAGE_PATH, 'os.raw.size'), '4096\n');
+  replaceFile(at('os', 'n1.ign'), '{"the": "host key"}\n');
   const heard: Asked[] = [];
   const options = {
     folder: at('os', 'install'),

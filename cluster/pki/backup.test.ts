@@ -14,7 +14,6 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { KfsError } from '../../base/errors.ts';
 import type { StatePaths } from '../../runner/state.ts';
 import { backup } from './backup.ts';
 import { filesBelow } from './files.ts';
@@ -36,11 +35,7 @@ before(async () => {
 });
 after(cleanUp);
 
-const refused = (pattern: RegExp) => (error: unknown) =>
-  error instanceof KfsError &&
-  error.code === 'pki-refused' &&
-  error.next !== undefined &&
-  pattern.test(error.message);
+const refused = (message: RegExp) => ({ code: 'pki-refused', message, next: /./ });
 
 const contents = (folder: string): Record<string, string> =>
   Object.fromEntries(filesBelow(folder).map(path => [path, readFileSync(join(folder, path), 'utf8')]));

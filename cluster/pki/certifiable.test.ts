@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { after, test } from 'node:test';
-import { KfsError } from '../../base/errors.ts';
 import type { Plan } from '../plan/plan.ts';
 import { init } from './init.ts';
 import { cleanUp, emptyState, lab, machine } from './testing/lab.ts';
@@ -48,11 +47,7 @@ const REFUSED: [string, Partial<Plan>, RegExp][] = [
 for (const [which, change, message] of REFUSED) {
   test(`a plan ${which} is refused before the first key is made`, () => {
     const state = emptyState();
-    const refused = (error: unknown) =>
-      error instanceof KfsError &&
-      error.code === 'pki-refused' &&
-      error.next !== undefined &&
-      message.test(error.message);
+    const refused = { code: 'pki-refused', message, next: /./ };
     assert.throws(() => init(lab(change), state), refused);
     assert.equal(existsSync(state.pki), false);
   });

@@ -3,7 +3,6 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { chmodSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { KfsError } from '../../base/errors.ts';
 import { filesBelow } from './files.ts';
 import { init } from './init.ts';
 import { inventory } from './inventory.ts';
@@ -12,11 +11,7 @@ import { cleanUp, emptyState, fullState, lab, machine, picture } from './testing
 
 after(cleanUp);
 
-const refusal = (pattern: RegExp) => (error: unknown) =>
-  error instanceof KfsError &&
-  error.code === 'pki-refused' &&
-  error.next !== undefined &&
-  pattern.test(error.message);
+const refusal = (message: RegExp) => ({ code: 'pki-refused', message, next: /./ });
 
 const years = (count: number): Date => new Date(Date.now() + count * 365 * 24 * 60 * 60 * 1000);
 

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { formatError, KfsError } from '../../base/errors.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { loadPlan, loadPlanIfAny, PlanError, parsePlan } from './load.ts';
 import { ONE, replaced, THREE } from './testing/plans.ts';
 import { VERSIONS } from './versions.ts';
@@ -132,8 +133,7 @@ test('a text that would unfold to millions of values is refused', () => {
 });
 
 test('loadPlan throws all issues with their places and the next action', t => {
-  const dir = mkdtempSync(join(tmpdir(), 'plan-'));
-  t.after(() => rmSync(dir, { recursive: true }));
+  const dir = tempFolder(t);
   const file = join(dir, 'cluster.yaml');
   writeFileSync(file, replaced(replaced(ONE, 'name: home', 'name: HOME'), '/dev/vdb', '/dev/vda'));
   assert.throws(
@@ -153,8 +153,7 @@ test('loadPlan throws all issues with their places and the next action', t => {
 });
 
 test('a plan that is not there is plan-missing, one that cannot be read is not', t => {
-  const dir = mkdtempSync(join(tmpdir(), 'plan-'));
-  t.after(() => rmSync(dir, { recursive: true }));
+  const dir = tempFolder(t);
   const codeOf = (file: string) => {
     try {
       return loadPlan(file);

@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, statSync, truncateSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { z } from 'zod';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { rememberIn } from './remembered.ts';
 
 test('a later build repeats only the work whose input is new, or whose line was cut off', async t => {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-remembered-'));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder(t);
   const file = join(folder, 'results');
   const build = async (...inputs: string[]) => {
     const remember = rememberIn(file, z.array(z.unknown()));

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { KfsError } from '../../base/errors.ts';
 import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { ignitionOf, writeConfig } from './config.ts';
 
@@ -44,11 +43,11 @@ test('the text of a unit stays a text', () => {
 });
 
 test('a file that is not there is named, with what to do', () => {
-  assert.throws(
-    () => ignitionOf('contents: { local: /nowhere/key }'),
-    (error: unknown) =>
-      error instanceof KfsError && /\/nowhere\/key/.test(error.message) && error.next !== undefined,
-  );
+  assert.throws(() => ignitionOf('contents: { local: /nowhere/key }'), {
+    name: 'KfsError',
+    message: /\/nowhere\/key/,
+    next: /./,
+  });
 });
 
 test('the config is for its owner only, whatever was there before', () => {

@@ -3,21 +3,20 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { replaceFile } from '../../../base/replace-file.ts';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { Armings } from '../../../cluster/install/arming.ts';
 import { proposePlan } from '../../../lab/spec.ts';
 import { bookFolder, step } from '../../../runner/book/testing/books.ts';
 import { CHECKOUT, statePaths } from '../../../runner/state.ts';
 
 test('it ends when no armed machine is left', async t => {
-  const root = mkdtempSync(join(tmpdir(), 'kfs-once-'));
-  t.after(() => rmSync(root, { recursive: true, force: true }));
+  const root = tempFolder(t);
   const armings = new Armings(statePaths(root).install);
   const machine = await armings.arm(
     {

@@ -1,10 +1,11 @@
 /** A machine that has run steps is in the cluster, and a cluster doesn't shrink to a single machine. */
+
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { CHECKOUT } from '../../../runner/state.ts';
 
 const PLAN = ['init', '--subnet', '192.0.2.0/24', '--workstation', '192.0.2.10'];
@@ -15,8 +16,7 @@ const machine = (number: number, roles: string) => [
 
 /** A book of these steps, and what runs `kfs` with it in a state folder of its own. */
 function reader(t: TestContext, steps: string) {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-remove-'));
-  t.after(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = tempFolder(t);
   const book = join(folder, 'book');
   mkdirSync(join(book, 'docs'), { recursive: true });
   writeFileSync(join(book, 'docs', '1-one.mdx'), `---\ntitle: One\n---\n\n${steps}`);

@@ -1,36 +1,29 @@
 /** What goes to the cluster, and what must not. */
+
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { programId, softwareBundle } from './bundles.ts';
 
 test('of the software, only what has changed is sent', async () => {
-  const mirror = mkdtempSync(join(tmpdir(), 'kfs-away-'));
+  const mirror = tempFolder();
   const [old, current] = ['a', 'b'].map(digit => digit.repeat(64)) as [string, string];
-  try {
-    writeFileSync(join(mirror, 'SHA256SUMS'), `${current}  etcd/etcd\n${current}  etcd/etcdctl\n`);
-    const there = { 'etcd/etcd': current, 'etcd/etcdctl': old, 'etcd/former': old };
-    const { files, outdated } = await softwareBundle(mirror, there);
-    assert.deepEqual(files, [`--directory=${mirror}`, 'etcd/etcdctl']);
-    assert.deepEqual(outdated, ['etcd/former']);
-  } finally {
-    rmSync(mirror, { recursive: true, force: true });
-  }
+  writeFileSync(join(mirror, 'SHA256SUMS'), `${current}  etcd/etcd\n${current}  etcd/etcdctl\n`);
+  const there = { 'etcd/etcd': current, 'etcd/etcdctl': old, 'etcd/former': old };
+  const { files, outdated } = await softwareBundle(mirror, there);
+  assert.deepEqual(files, [`--directory=${mirror}`, 'etcd/etcdctl']);
+  assert.deepEqual(outdated, ['etcd/former']);
 });
 
 test('a changed file in a folder of the program makes it another program', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-away-'));
+  const folder = tempFolder();
   const file = join(folder, 'runner', 'run', 'step.ts');
-  try {
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, 'one');
-    const before = programId(folder, ['runner']);
-    assert.equal(programId(folder, ['runner']), before);
-    writeFileSync(file, 'another');
-    assert.notEqual(programId(folder, ['runner']), before);
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, 'one');
+  const before = programId(folder, ['runner']);
+  assert.equal(programId(folder, ['runner']), before);
+  writeFileSync(file, 'another');
+  assert.notEqual(programId(folder, ['runner']), before);
 });

@@ -16,32 +16,13 @@ export interface Meta {
   problems: { what: string; at: number }[];
 }
 
-const ATTRIBUTE = /([A-Za-z][\w-]*)(?:=("[^"]*"|'[^']*'|[^\s"']+))?(?=\s|$)/y;
+/** An attribute, or else any other word. */
+const WORD = /([A-Za-z][\w-]*)(?:=(?:"([^"]*)"|'([^']*)'|([^\s"']+)))?(?=\s|$)|\S+/g;
 
 export function parseMeta(text: string): Meta {
   const meta: Meta = { attributes: [], problems: [] };
-  for (let at = skipBlanks(text, 0); at < text.length; at = skipBlanks(text, at)) {
-    ATTRIBUTE.lastIndex = at;
-    const match = ATTRIBUTE.exec(text);
-    if (match?.[1]) {
-      meta.attributes.push({ name: match[1], value: unquote(match[2]), at });
-      at = ATTRIBUTE.lastIndex;
-    } else {
-      const word = /^\S*/.exec(text.slice(at))?.[0] ?? '';
-      meta.problems.push({ what: `\`${word}\` isn't a valid attribute`, at });
-      at += word.length;
-    }
-  }
+  for (const { 0: word, 1: name, 2: double, 3: single, 4: bare, index: at } of text.matchAll(WORD))
+    if (name) meta.attributes.push({ name, value: double ?? single ?? bare ?? true, at });
+    else meta.problems.push({ what: `\`${word}\` isn't a valid attribute`, at });
   return meta;
-}
-
-function skipBlanks(text: string, from: number): number {
-  let at = from;
-  while (at < text.length && /\s/.test(text[at] as string)) at++;
-  return at;
-}
-
-function unquote(value: string | undefined): string | true {
-  if (value === undefined) return true;
-  return /^["']/.test(value) ? value.slice(1, -1) : value;
 }

@@ -47,7 +47,7 @@ async function exportBook(wanted: string | undefined, out: string, at: Globals):
   const manifest = await compileBook(book);
   const plan = rules.load(paths);
   const source = {
-    steps: manifest.steps.filter(step => !step.asked && (!step.labOnly || ofLab(plan))),
+    steps: manifest.steps.filter(step => !step.asked && !step.undoes && (!step.labOnly || ofLab(plan))),
     subjectsOf: (step: Step): string[] => subjectsOfStep(step, plan),
     renderEnv,
     environment: ({ on }: { on: string }, subject: string) =>

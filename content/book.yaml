@@ -67,18 +67,6 @@ routes:
 # `kfs upgrade` runs a new `step` if a later one of its chapter is done. It runs these, too, once their needs are proven:
 # new events, and new steps at the end of a chapter.
 added: []
-# A step's former digest, with the one that does the same for every plan that the former accepted. Nothing becomes stale.
-equivalent:
-  # proof-examples-remove, which leaves a namespace alone that no example has created
-  5d315ff89d805b57522cba691d2d1f31566ff6ba0b2560683ee06e0b17ceb32e: d19af1cc0bed970783e3087ddd0cff7dc8c96ce0428459604b717c1da6d89a59
-  # ceph-osd, which can also take a partition of the system disk
-  9dca0357144a3a69609be46e3bc72fa3503795075435e7ffd83dd7fc8bb8986d: 46af55aa39d00db2302029922e62548c697470afc89d57630f473cebdceb8f86
-  # ceph-osd, which refuses to erase a used disk that is named by its port
-  ced18facd5d03fb59ce36fd9009deafcc4b9284f0a6f2efdf921d407839de098: 46af55aa39d00db2302029922e62548c697470afc89d57630f473cebdceb8f86
-  # ceph-osd, which encrypts a new OSD and leaves an existing one as it is
-  0be29ad99a765e2e59af254fa4c5ed4f4050b75b5bcfbbded4dbbc98101a653a: 46af55aa39d00db2302029922e62548c697470afc89d57630f473cebdceb8f86
-  # ceph-lvm-locks, which enables the monitor that earlier images enabled themselves
-  812bf12c0f6277e34b956a2dc4e0576e3682ddce29666f414175beea55a3d61e: 4a913d1200c3114a070af9c8d21dcb7ef077b238475557b9febb1c939f8df539
 parts:
   - slug: overview
     title: Overview

@@ -6,6 +6,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
 import { type CompiledChapter, compileChapter } from './chapter.ts';
+import { equivalentsIn } from './equivalent.ts';
 import { BookError, type Finding } from './finding.ts';
 import { healthTestsIn } from './health.ts';
 import { rolesOf } from './hosts.ts';
@@ -108,7 +109,8 @@ function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
   };
   const troubles = compiled.flatMap(({ page, parsed }) => troublesOf(parsed.troubles, page.slug, page.title));
   const exercises = compiled.flatMap(({ parsed }) => parsed.exercises);
-  const { hooks = {}, procedures, added, equivalent, routes } = outline.settings;
+  const { hooks = {}, procedures, added, routes } = outline.settings;
+  const equivalent = equivalentsIn(compiled);
   // An entry with an unknown step is left out, so that no command runs a part of it.
   const existing = <Ids extends string | string[]>(written: Partial<Record<string, Ids>>) =>
     Object.fromEntries(
@@ -122,7 +124,7 @@ function toManifest(outline: Outline, compiled: CompiledChapter[]): Manifest {
     hooks: existing(hooks),
     ...(procedures && { procedures: existing(procedures) }),
     ...(added && { added }),
-    ...(equivalent && { equivalent }),
+    ...(Object.keys(equivalent).length > 0 && { equivalent }),
     ...(routes && { routes: routes.map(route => routeOf(route, contents)) }),
     ...(troubles.length > 0 && { troubles }),
     ...(exercises.length > 0 && { exercises }),

@@ -8,6 +8,7 @@ import { readdir } from 'node:fs/promises';
 import { join, sep } from 'node:path';
 import type { CompiledChapter } from './chapter.ts';
 import { type CompiledBook, readBook } from './compile.ts';
+import { equivalentFindings } from './equivalent.ts';
 import { type Finding, sortFindings } from './finding.ts';
 import { type GlossaryTerm, readGlossary } from './glossary.ts';
 import { placeNotes } from './notes.ts';
@@ -103,6 +104,7 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
       ...drillFindings(book.manifest),
       ...book.manifest.steps.flatMap(changesInShow),
       ...(isOurs ? book.manifest.steps.flatMap(foreignNamespaces) : []),
+      ...equivalentFindings(book.chapters),
       ...referenceFindings(book.outline, book.manifest),
       ...(options.known && book.findings.length === 0 ? knownStepFindings(options.known, book.manifest) : []),
     ]),

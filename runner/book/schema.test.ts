@@ -7,7 +7,6 @@ import { bookFolder, step } from './testing/books.ts';
 
 const PARTS = 'parts: [{ slug: part, title: P, chapters: [{ slug: one, title: One }] }]';
 const ROUTE = 'routes:\n  - { name: r, title: R, about: A';
-const [A, B] = ['a', 'b'].map(letter => letter.repeat(64));
 
 /** Each text begins on line 2. */
 const MISTAKES: [string, RegExp][] = [
@@ -23,8 +22,6 @@ const MISTAKES: [string, RegExp][] = [
     'parts:\n  - slug: part\n    chapters:\n      - slug: one\n      - slug: one',
     /^6: .*repeats `part\/one`/,
   ],
-  [`equivalent:\n  abc: ${A}`, /^3: .*64 hex digits/],
-  [`equivalent:\n  ${A}: ${B}`, /^3: .*a digest that no step has/],
   [`${ROUTE}, allow: soon }`, /^3: .*a duration/],
   [`${ROUTE}, has: [prat] }`, /^3: .*`prat`, which is no part/],
   [`${ROUTE}, to: part/one }`, /^3: .*which is no step/],

@@ -17,7 +17,6 @@ const fields = <Shape extends z.ZodRawShape>(shape: Shape) =>
 
 const text = z.string();
 const names = z.array(text);
-const digest = text.regex(/^[0-9a-f]{64}$/, "a step's digest, which has 64 hex digits");
 const page = { slug: text, title: text.default(''), ends: text.default('') };
 
 const route = fields({
@@ -83,7 +82,6 @@ const bookSchema = fields({
   procedures: z.record(text, names).optional(),
   routes: z.array(route).optional(),
   added: names.optional(),
-  equivalent: z.record(digest, digest).optional(),
   parts: z.array(part).default([]),
 });
 

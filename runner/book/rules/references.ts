@@ -42,13 +42,6 @@ export function referenceFindings({ settings, source }: Outline, book: Manifest)
   for (const key of ['hooks', 'procedures'] as const)
     for (const [name, ids] of Object.entries(settings[key] ?? {})) expect('step', [key, name], ids);
   expect('step', ['added'], settings.added);
-  for (const [former, digest] of Object.entries(settings.equivalent ?? {}))
-    if (!book.steps.some(step => step.digest === digest))
-      report(
-        ['equivalent', former],
-        'names a digest that no step has',
-        'if the step has changed again, remove this line',
-      );
   for (const [index, { name, has, without, lessons, to }] of (settings.routes ?? []).entries()) {
     once(['routes', index], name);
     expect('part, page, or step', ['routes', index, 'has'], has);

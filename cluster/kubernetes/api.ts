@@ -29,6 +29,7 @@ const LIMIT_MS = 15_000;
 const TABLE = 'application/json;as=Table;g=meta.k8s.io;v=v1';
 /** How a tunnel ends if nothing listens behind it. */
 const CLOSED = ['ECONNRESET', 'EPIPE', 'ERR_STREAM_PREMATURE_CLOSE'];
+const ENDED = 'the connection has ended';
 const status = z.object({ message: z.string() });
 
 export const apiFailure = (what: string, cause?: unknown): KfsError =>
@@ -70,7 +71,8 @@ export class Api {
 
   private constructor(session: ClientHttp2Session, tunnel: Duplex) {
     this.#session = session.on('error', () => {});
-    this.#tunnel = tunnel;
+    // The session doesn't notice that only the other side has closed. It first handles the data that has arrived.
+    this.#tunnel = tunnel.once('end', () => setImmediate(() => session.destroy(new Error(ENDED))));
   }
 
   /** `date` is the server's time. A status in `allow` is no failure. */
@@ -142,12 +144,9 @@ export class Api {
 
   #fail(error?: unknown): never {
     const cause = ((error as Error | undefined)?.cause ?? error) as NodeJS.ErrnoException | undefined;
-    if (!this.#hasResponded && (!cause || CLOSED.includes(cause.code ?? '')))
+    if (!this.#hasResponded && (!cause || cause.message === ENDED || CLOSED.includes(cause.code ?? '')))
       throw apiFailure('the API server accepts no connection', error);
-    throw apiFailure(
-      `the API server doesn't respond: ${plain(cause?.message ?? 'the connection has ended')}`,
-      error,
-    );
+    throw apiFailure(`the API server doesn't respond: ${plain(cause?.message ?? ENDED)}`, error);
   }
 }
 

@@ -22,7 +22,8 @@ export async function startApiServer(paths: StatePaths, plan: Plan): Promise<() 
     const kind = /^\/api\/v1\/(nodes|pods|persistentvolumeclaims)\?includeObject=Object$/.exec(
       url ?? '',
     )?.[1];
-    if (!kind || !headers.accept?.includes('as=Table')) response.writeHead(404).end();
+    if (url === '/cut-off') response.write('half', () => setTimeout(() => sockets.at(-1)!.destroy(), 100));
+    else if (!kind || !headers.accept?.includes('as=Table')) response.writeHead(404).end();
     // The real server compresses only large answers.
     else if (kind === 'pods')
       response.writeHead(200, { 'content-encoding': 'gzip' }).end(gzipSync(answer('pods.json')));

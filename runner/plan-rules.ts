@@ -1,8 +1,11 @@
 /** What follows from one kind of plan. Whoever opens the engine supplies it. */
+import type { Fields } from './book/conditions.ts';
 import type { Contents, Plan } from './plan.ts';
 import type { StatePaths } from './state.ts';
 
 export interface PlanRules<P extends Plan = Plan> {
+  /** The optional fields that a step's `when` may name. */
+  fields: Fields;
   /** Null while there is none. Throws for an invalid one. */
   load(paths: StatePaths): P | null;
   /** The variables of a step for `subject`, which runs on that machine or on the workstation. */

@@ -128,14 +128,14 @@ test('steps for machines take time before there is a plan, and those for several
 test('a chapter names the field that all its steps need', () => {
   const steps = [step('a', { when: ['backup'] }), step('b', { when: ['applications', 'backup'] })];
   assert.partialDeepStrictEqual(standing(steps, {}), {
-    chapters: [{ words: 'needs backup.target in the plan' }],
+    chapters: [{ words: 'needs backup in the plan' }],
   });
 });
 
 test('a step without a subject names what the plan lacks', () => {
   assert.equal(
     noSubjectWords({ on: 'workstation', when: ['backup'] }),
-    'This step needs backup.target in the plan.',
+    'This step needs backup in the plan.',
   );
   assert.equal(
     noSubjectWords({ on: 'workstation', for: 'new etcd' }),

@@ -3,7 +3,7 @@
  * the terminal count alike.
  */
 import { duration } from '../base/duration.ts';
-import { MEANINGS } from './book/conditions.ts';
+import { conditionWords, SEVERAL } from './book/conditions.ts';
 import { leavesOut } from './book/left-out.ts';
 import type { Condition, Page, Route, Step } from './book/manifest.ts';
 import type { Cell } from './events.ts';
@@ -108,15 +108,15 @@ export function absenceWords(steps: CountedStep[], hasPlan: boolean): string {
   if (!hasPlan) return 'needs a plan';
   const conditions = steps.flatMap(({ when }) => when ?? []);
   const shared = conditions.filter(condition => steps.every(({ when }) => when?.includes(condition)));
-  const named = new Set<string>(shared.length > 0 ? shared : conditions);
-  const [, meaning] = Object.entries(MEANINGS).find(([condition]) => named.has(condition)) ?? [];
-  return meaning ? `needs ${meaning.needs}` : 'nothing to run';
+  const named = shared.length > 0 ? shared : conditions;
+  const first = named.find(condition => condition !== SEVERAL) ?? named[0];
+  return first ? `needs ${conditionWords(first)}` : 'nothing to run';
 }
 
 /** Why a plan has no subject for this step. */
 export function noSubjectWords({ when, on, for: each }: Pick<Step, 'when' | 'on' | 'for'>): string {
   const place = each ?? on;
-  const needs = (when ?? []).map(condition => MEANINGS[condition].needs);
+  const needs = (when ?? []).map(conditionWords);
   if (place.startsWith('new'))
     needs.push(`a further machine${place.replace(/^new/, '').replace(' ', ' with the role ')}`);
   return needs.length > 0
@@ -281,9 +281,6 @@ const HOUR = 3_600_000;
 /** `about 18 h`. Minutes would only pretend to be exact in a sum of hours. */
 export const routeTime = ({ allowMs }: Pick<Route, 'allowMs'>): string =>
   `about ${timeWords(allowMs > 2 * HOUR ? Math.round(allowMs / HOUR) * HOUR : allowMs)}`;
-
-export const lackWords = (field: Condition): string =>
-  `${MEANINGS[field].next}. To do without, write \`${field}: none\``;
 
 export const endWords = ({ route }: Standing): string =>
   route ? `No step is left to do on the route “${route.title}”.` : 'No step is left to do for your plan.';

@@ -66,6 +66,7 @@ export const runbookVariables = (plan: RunbookPlan): KnownVariable[] => [
 
 /** `book` is the runbook's directory. */
 export const runbookRules = (book: string): PlanRules<RunbookPlan> => ({
+  fields: {},
   load: paths => loadRunbookPlan(paths.plan),
   environment(plan, _paths, subject, on) {
     const host = plan?.machines.find(({ name }) => name === subject);

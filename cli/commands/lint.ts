@@ -3,6 +3,7 @@
 import { join, relative, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { count } from '../../base/words.ts';
+import { FEATURES } from '../../cluster/features/all.ts';
 import { KNOWN_STEPS } from '../../cluster/known-steps.ts';
 import { VARIABLES } from '../../cluster/plan/variables.ts';
 import { type Finding, formatFinding } from '../../runner/book/finding.ts';
@@ -45,6 +46,7 @@ async function lint({ book, paths, json, isRunbook }: Globals): Promise<void> {
   const known = { ids: KNOWN_STEPS, file: join(CHECKOUT, 'cluster/known-steps.ts') };
   const result = await lintBook(book, {
     variables: isRunbook ? runbookVariables(loadRunbookPlan(paths.plan)) : VARIABLES,
+    fields: isRunbook ? [] : FEATURES.map(({ field }) => field),
     known: resolve(book) === CHECKOUT ? known : undefined,
   });
   const findings = result.findings.map(finding => withPathFromHere(finding, book));

@@ -161,7 +161,7 @@ async function run(what: string[], flags: RunFlags, context: Globals): Promise<n
     // A machine that nobody knew when we began must be in the plan that was written on the way.
     assertMachines({ manifest: runner.manifest(), plan: runner.plan() }, asked.selection.subjects ?? []);
     const isWholeRoute = route && what.length === 0 && !from && !to && !on && !stale;
-    if (isWholeRoute) assertDecided(route, runner.plan());
+    if (isWholeRoute) assertDecided(route, runner.plan(), runner.rules.fields);
     if (isWholeRoute && route.ending && !context.json)
       process.stdout.write(`\n${route.ending.title}: ${route.ending.command}\n`);
     return code;

@@ -76,7 +76,7 @@ export function register(cli: Command): void {
       else {
         const columns = process.stdout.columns || PIPED;
         const table = flags.chapters ? chaptersText(standing) : matrixText(manifest, cells, columns);
-        process.stdout.write(`${table}\n${nextText(standing)}`);
+        process.stdout.write(`${table}\n${nextText(standing, rules.fields)}`);
         if (all.some(({ exercise }) => exercise && exercise !== 'untried'))
           process.stdout.write(`${exerciseWords(all)}\n`);
       }

@@ -1,8 +1,8 @@
 /** Where the reader is, for `kfs status`: a line for each chapter, and the next step. */
+import { adviceOn, type Fields } from '../../runner/book/conditions.ts';
 import {
   type ChapterStanding,
   endWords,
-  lackWords,
   type Standing,
   standingWords,
   timeWords,
@@ -30,14 +30,18 @@ export function chaptersText({ chapters }: Standing): string {
   return lines.join('');
 }
 
-export function nextText(standing: Standing): string {
+export function nextText(standing: Standing, fields: Fields): string {
   const { next, route } = standing;
   const whole = `${route?.title ?? 'The whole book'}: ${standingWords(standing)}.\n`;
   const then = route ? `  → ${route.ending?.command ?? 'kfs health'}, or kfs route\n` : '';
   if (!next) return `${whole}${endWords(standing)}\n${then}`;
   const { step, cell, lacks, title, page } = next;
   const where = cell ? ` on ${cell.subject}${cell.status === 'todo' ? '' : ` (${cell.status})`}` : '';
-  const command = cell ? `kfs run${route ? '' : ` ${page}`}` : lacks ? lackWords(lacks) : 'kfs plan init';
+  const command = cell
+    ? `kfs run${route ? '' : ` ${page}`}`
+    : lacks
+      ? `${adviceOn(fields, lacks).next}. To do without, write \`${lacks}: none\``
+      : 'kfs plan init';
   const isUnderWay = cell !== undefined && ['running', 'lost', 'hands'].includes(cell.status);
   return `${whole}Next: ${paint('bold', step)}${where}, in ${title}\n${isUnderWay ? '' : `  → ${command}\n`}`;
 }

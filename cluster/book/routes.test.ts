@@ -5,13 +5,14 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { compileBook } from '../../runner/book/compile.ts';
 import { leavesOut } from '../../runner/book/left-out.ts';
-import type { Condition, Step } from '../../runner/book/manifest.ts';
+import type { Step } from '../../runner/book/manifest.ts';
 import { stepById } from '../../runner/book/order.ts';
 import { isFeature, routeNamed } from '../../runner/book/routes.ts';
 import { isComplete } from '../../runner/events.ts';
 import { standingOf } from '../../runner/progress.ts';
 import { assertDecided } from '../../runner/run/series/unplanned.ts';
 import { CHECKOUT } from '../../runner/state.ts';
+import { CLUSTER_RULES } from '../plan/for-runner.ts';
 import type { Plan, Role } from '../plan/plan.ts';
 import { undecidedIn } from '../plan/safeguards.ts';
 import { testPlan } from '../testing/plan.ts';
@@ -90,11 +91,13 @@ test("a home server isn't finished without backups and alerts, unless the plan s
   await cluster.run({ what: [], route: route.name });
   const { next } = standing(cluster, route.name);
   assert.deepEqual([next?.chapter, next?.lacks], ['living-with-it/backups', 'backup']);
-  assert.throws(() => assertDecided(route, bare), { next: /`backup: none`.*^ {2}target: .*^alerts:$/ms });
+  assert.throws(() => assertDecided(route, bare, CLUSTER_RULES.fields), {
+    next: /`backup: none`.*^ {2}target: .*^alerts:$/ms,
+  });
 
   const declined: Plan = { ...bare, declined: ['backup', 'alerts'] };
   assert.equal(standing(cluster.under(declined), route.name).next, null);
-  assert.doesNotThrow(() => assertDecided(route, declined));
+  assert.doesNotThrow(() => assertDecided(route, declined, CLUSTER_RULES.fields));
 });
 
 test('a chapter whose field is missing fails with the lines to add', async () => {
@@ -117,10 +120,10 @@ const FIELDS: Record<string, Partial<Plan>> = {
   gitops: {
     gitops: { repository: 'ssh://git@10.0.0.2/apps', hostKey: 'key', branch: 'main', namespaces: ['a'] },
   },
-  public: {
+  'applications.public': {
     applications: { ...plan.applications!, public: { domain: 'example.test', provider: 'x' } as never },
   },
-  dhcp: { network: { ...plan.network, devices: '10.0.0.100-10.0.0.199' } },
+  'network.devices': { network: { ...plan.network, devices: '10.0.0.100-10.0.0.199' } },
 };
 const everyField: Plan = Object.assign({}, plan, ...Object.values(FIELDS));
 const teaches = (step: Step) => leavesOut('route', step);
@@ -133,7 +136,7 @@ const openFor = ({ core }: Simulation, condition: string) =>
     .all()
     .filter(({ step, status }) => {
       const one = stepById(manifest, step);
-      return isFeature(one) && one.when!.includes(condition as Condition) && !isComplete(status);
+      return isFeature(one) && one.when!.includes(condition) && !isComplete(status);
     })
     .map(({ step }) => step);
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MEANINGS } from '../../runner/book/conditions.ts';
+import { isMet } from '../../runner/book/conditions.ts';
 import { parsePlan } from '../plan/load.ts';
 import { ONE } from '../plan/testing/plans.ts';
 
@@ -8,7 +8,7 @@ const APPLICATIONS = 'applications: { door: 192.0.2.200, addresses: 192.0.2.201-
 const read = (...lines: string[]) => parsePlan(`${ONE}${lines.join('\n')}\n`, 'cluster.yaml');
 
 test('only a plan that names the operator gets its chapter', () => {
-  const isOn = (line: string) => MEANINGS.operators.isMet(read(APPLICATIONS, line).plan!);
+  const isOn = (line: string) => isMet('operators', read(APPLICATIONS, line).plan!);
   assert.deepEqual(['operators: [cloudnative-pg]', 'operators: []', ''].map(isOn), [true, false, false]);
 });
 

@@ -3,6 +3,7 @@
 import type { PlanRules } from '../../runner/plan-rules.ts';
 import type { Runner } from '../../runner/run/runner.ts';
 import { BOOK_FOLDER } from '../../runner/state.ts';
+import { FEATURES } from '../features/all.ts';
 import { assertOwnPlan } from '../state/machines.ts';
 import { environmentFor } from './environment.ts';
 import { loadPlanIfAny } from './load.ts';
@@ -14,6 +15,7 @@ import { contentsOf } from './variables.ts';
 export type ClusterRunner = Runner<Plan>;
 
 export const CLUSTER_RULES: PlanRules<Plan> = {
+  fields: Object.fromEntries(FEATURES.map(({ field, advice }) => [field, advice])),
   load: paths => loadPlanIfAny(paths.plan),
   environment(plan, paths, subject, on) {
     const env = environmentFor(plan, paths, subject, { checkout: BOOK_FOLDER, on });

@@ -44,7 +44,9 @@ export function noticeWords(step: Step, page: { several: boolean }): string[] {
     ...(step.destroys ? [`Destroys ${step.destroys}. You confirm it with the machine’s name.`] : []),
     ...(step.reboots ? ['The machine reboots.'] : []),
     ...(several && !page.several ? ['Only in a cluster of several machines.'] : []),
-    ...(step.when?.includes('dhcp') ? ['Only if your plan lets the cluster assign addresses.'] : []),
+    ...(step.when?.includes('network.devices')
+      ? ['Only if your plan lets the cluster assign addresses.']
+      : []),
     ...(step.turn !== undefined && !step.installs && !isSingle
       ? [several ? 'One machine at a time.' : 'With several machines, one at a time.']
       : []),

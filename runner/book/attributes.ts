@@ -3,7 +3,7 @@
 import { parseDuration } from '../../base/duration.ts';
 import type { Place } from '../../base/errors.ts';
 import type { Finding } from './finding.ts';
-import { CONDITIONS, type StepKind } from './manifest.ts';
+import type { StepKind } from './manifest.ts';
 import { type MetaAttribute, parseMeta } from './meta.ts';
 import type { Fence } from './parse.ts';
 
@@ -16,7 +16,7 @@ export const DEFAULT_SETTLE_MS = 0;
 /** Read by the page alone: a frame's title, long lines wrapped, the recorded output open. */
 const DISPLAY = ['title', 'wrap', 'output'];
 
-type Form = 'place' | 'ids' | 'duration' | 'words' | 'id' | 'flag' | 'flag or id' | 'conditions' | 'reasons';
+type Form = 'place' | 'ids' | 'duration' | 'words' | 'id' | 'flag' | 'flag or id' | 'reasons';
 export const FORMS: Record<string, { form: Form; kinds: readonly StepKind[] }> = {
   on: { form: 'place', kinds: KINDS },
   for: { form: 'place', kinds: KINDS },
@@ -31,7 +31,7 @@ export const FORMS: Record<string, { form: Form; kinds: readonly StepKind[] }> =
   unless: { form: 'id', kinds: ['step'] },
   notrun: { form: 'flag', kinds: KINDS },
   later: { form: 'flag', kinds: ['step', 'gate'] },
-  when: { form: 'conditions', kinds: KINDS },
+  when: { form: 'words', kinds: KINDS },
   inturn: { form: 'flag or id', kinds: ['step', 'event', 'gate'] },
   installs: { form: 'flag', kinds: ['step', 'event'] },
   restarts: { form: 'ids', kinds: ['step', 'event'] },
@@ -162,14 +162,6 @@ function valueProblem(
   if (form === 'flag or id') return value === true ? null : valueProblem('id', value, kind);
   const text = value === true ? '' : value;
   if (text.trim() === '') return { what: 'has no value', mend: 'write it as name="value"' };
-  if (
-    form === 'conditions' &&
-    !text
-      .trim()
-      .split(/\s+/)
-      .every(word => CONDITIONS.some(known => known === word))
-  )
-    return { what: `unknown condition in \`${text}\``, mend: `use ${CONDITIONS.join(', ')}` };
   if (form === 'reasons') {
     const allowed = Object.keys(REASONS).filter(reason => REASONS[reason]!.includes(kind));
     const wrong = text

@@ -8,7 +8,6 @@ import { exerciseFindings, withExercise } from './exercises.ts';
 import { readFiles } from './files.ts';
 import type { Finding } from './finding.ts';
 import type { Check, Page, Step, StepKind } from './manifest.ts';
-import { CONDITIONS } from './manifest.ts';
 import { type ParsedChapter, parseChapter } from './parse.ts';
 import { checkPairs } from './rules/check-pairs.ts';
 import { fenceShape } from './rules/fence-shape.ts';
@@ -76,7 +75,7 @@ function toStep(read: ReadFence, at: Pick<Step, 'chapter' | 'page'>, check: Chec
   };
   const duration = (name: string): number | undefined => parseDuration(words(name) ?? '') ?? undefined;
   const list = (name: string): string[] | undefined => words(name)?.trim().split(/\s+/);
-  const when = CONDITIONS.filter(name => list('when')?.includes(name));
+  const when = list('when') ?? [];
   const reasons = list('optional') ?? [];
   const step: Omit<Step, 'digest'> = {
     id: read.id,

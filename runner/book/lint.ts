@@ -15,6 +15,7 @@ import { placeNotes } from './notes.ts';
 import { pagesOf } from './outline.ts';
 import { isRead } from './parse.ts';
 import { blackBox } from './rules/black-box.ts';
+import { conditionFindings } from './rules/conditions.ts';
 import { crlf } from './rules/crlf.ts';
 import { drillFindings } from './rules/drills.ts';
 import { earlyEnd } from './rules/early-end.ts';
@@ -43,6 +44,8 @@ export type { KnownVariable } from './rules/variables.ts';
 export interface LintOptions {
   /** What a plan defines. */
   variables: readonly KnownVariable[];
+  /** The fields that `when` may name. */
+  fields?: string[];
   /** Only for the book that belongs to this runner. It also has to keep our own conventions, and has a cache. */
   known?: KnownSteps | undefined;
   /** Program to use for shellcheck. */
@@ -100,6 +103,7 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
         ]),
       ...texts.flatMap(text => textRules.flatMap(rule => rule(text))),
       ...linted.flatMap(({ findings }) => findings),
+      ...conditionFindings(book.manifest, options.fields ?? [], book.outline.source?.file),
       ...turnFindings(book.manifest),
       ...drillFindings(book.manifest),
       ...book.manifest.steps.flatMap(changesInShow),

@@ -6,19 +6,8 @@ import type { Place } from '../../base/errors.ts';
 
 export type StepKind = 'step' | 'event' | 'show' | 'gate';
 
-/** Conditions on the plan: it has more than one machine, the cluster assigns addresses, or it has the field of that name. */
-export const CONDITIONS = [
-  'several',
-  'dhcp',
-  'backup',
-  'alerts',
-  'applications',
-  'metrics',
-  'gitops',
-  'public',
-  'operators',
-] as const;
-export type Condition = (typeof CONDITIONS)[number];
+/** `several`, or the path of a field of the plan. */
+export type Condition = string;
 
 export interface Check {
   /** Script text, final newline included. */

@@ -6,7 +6,7 @@ import { namesNear } from '../../base/near.ts';
 import { formatPath, placeOf, readSource, type Source, type YamlPath } from '../../base/yaml-source.ts';
 import type { Finding } from './finding.ts';
 import { hostName, role, variables } from './hosts.ts';
-import { CONDITIONS, type Hooks } from './manifest.ts';
+import type { Hooks } from './manifest.ts';
 import { repositoryOf } from './repository.ts';
 
 /** The message about an unknown key is the list of the known ones. */
@@ -31,7 +31,7 @@ const route = fields({
   /** Pages whose lessons are on the route, too. */
   lessons: names.default([]),
   /** The route isn't finished until the plan has these fields, if only with `none`. */
-  needs: z.array(z.enum(CONDITIONS)).optional(),
+  needs: names.optional(),
   /** The last step. */
   to: text.optional(),
   /** What follows the last step: a place on a page, and the command that shows the same in a terminal. */

@@ -2,7 +2,7 @@
 
 import { KfsError } from '../../../base/errors.ts';
 import { assertKnown } from '../../../cluster/operate/open.ts';
-import { MEANINGS } from '../../../runner/book/conditions.ts';
+import { adviceOn } from '../../../runner/book/conditions.ts';
 import type { Step } from '../../../runner/book/manifest.ts';
 import { subjectsOfStep, unmetCondition } from '../../../runner/run/cells/subjects.ts';
 import type { Runner, Selection } from '../../../runner/run/runner.ts';
@@ -45,7 +45,7 @@ function refuseNothing(runner: Runner, { what, subjects }: Selection, steps: Ste
   if (!named) return;
   const condition = unmetCondition(named, plan);
   if (condition) {
-    const { cluster, next } = MEANINGS[condition];
+    const { cluster, next } = adviceOn(runner.rules.fields, condition);
     throw new KfsError('usage', `${named.id} is for ${cluster}`, { next });
   }
   const its = subjectsOfStep(named, plan);

@@ -1,4 +1,5 @@
 /** What a book declares for the engine, and how lint checks it. */
+
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +8,9 @@ import { CHECKOUT } from '../../state.ts';
 import { FORMS, REASONS } from '../attributes.ts';
 import { compileChapter } from '../chapter.ts';
 import { lintBook } from '../lint.ts';
+import type { Manifest } from '../manifest.ts';
 import { bookFolder, fence, step } from '../testing/books.ts';
+import { conditionFindings } from './conditions.ts';
 import { restartedBy } from './turns.ts';
 
 const RESTART = 'sudo systemctl restart etcd.service';
@@ -70,8 +73,12 @@ test('a procedure names steps, and one that must be asked for needs no turn', as
 
 test('`when` takes several conditions, and no declaration changes a digest', () => {
   const compiled = (meta: string) => compileChapter(step('s', 'true', `on="all" ${meta}`), 'c.mdx');
-  assert.deepEqual(compiled('when="dhcp several"').steps[0]!.when, ['several', 'dhcp']);
-  assert.match(compiled('when="many"').findings[0]!.what, /unknown condition/);
+  assert.deepEqual(compiled('when="a.b several"').steps[0]!.when, ['a.b', 'several']);
+  const { steps } = compiled('when="a.b many"');
+  assert.deepEqual(
+    conditionFindings({ steps } as Manifest, ['a.b']).map(({ what }) => what),
+    ['unknown condition `many`'],
+  );
   assert.equal(
     compiled('when="several" optional="drill" inturn="t" installs restarts="x"').steps[0]!.digest,
     compiled('').steps[0]!.digest,

@@ -1,6 +1,6 @@
 /** Which subjects a step has under a plan, and on which host it runs for one. Pure. */
 
-import { MEANINGS } from '../../book/conditions.ts';
+import { isMet } from '../../book/conditions.ts';
 import type { Condition, Manifest, Step } from '../../book/manifest.ts';
 import { ofLab, type Plan, subjectsOf } from '../../plan.ts';
 import type { PlanRules } from '../../plan-rules.ts';
@@ -15,7 +15,7 @@ export interface CellRef {
 export const keyOf = ({ step, subject }: CellRef): string => `${step} ${subject}`;
 
 export const unmetCondition = ({ when }: Pick<Step, 'when'>, plan: Plan | null): Condition | undefined =>
-  when?.find(condition => !plan || !MEANINGS[condition].isMet(plan));
+  when?.find(condition => !plan || !isMet(condition, plan));
 
 /** With no plan only the workstation's own steps have one; with one machine, what is for several has none. */
 export function subjectsOfStep(step: Pick<Step, 'on' | 'for' | 'when'>, plan: Plan | null): string[] {

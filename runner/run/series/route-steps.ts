@@ -1,5 +1,5 @@
 /** The steps that a run of a route has under a plan. */
-import { MEANINGS } from '../../book/conditions.ts';
+import { SEVERAL } from '../../book/conditions.ts';
 import { leavesOut } from '../../book/left-out.ts';
 import type { Manifest, Step } from '../../book/manifest.ts';
 import { isFeature, routeNamed } from '../../book/routes.ts';
@@ -10,7 +10,7 @@ import { unmetCondition } from '../cells/subjects.ts';
 export function stepsOfRoute(manifest: Manifest, name: string, plan: Plan | null): string[] {
   const { steps: own } = routeNamed(manifest, name);
   const isAsked = (step: Step) =>
-    isFeature(step) && step.when!.some(one => MEANINGS[one].lines) && !unmetCondition(step, plan);
+    isFeature(step) && step.when!.some(one => one !== SEVERAL) && !unmetCondition(step, plan);
   const missing = manifest.steps.filter(step => isAsked(step) && !own.includes(step.id));
   if (missing.length === 0) return own;
   const longer = manifest.routes!.find(({ steps }) => missing.every(({ id }) => steps.includes(id)));

@@ -20,6 +20,7 @@ export const testPlan = (...roles: string[][]): TestPlan => ({
 });
 
 export const TEST_RULES: PlanRules<TestPlan> = {
+  fields: {},
   load: () => null,
   environment(plan, paths, subject, on) {
     const machine = plan?.machines.find(({ name }) => name === subject);

@@ -21,7 +21,7 @@ export async function formerSteps(checkout: string): Promise<Pick<Manifest, 'ste
       const marks = flags
         .filter(name => ['drill', 'lesson', 'example'].includes(name))
         .map(name => [name, true]);
-      const when = flags.filter(name => name === 'several' || name === 'dhcp');
+      const when = flags.flatMap(name => ({ several: name, dhcp: 'network.devices' })[name] ?? []);
       return flags.includes('migrates')
         ? []
         : { ...step, ...Object.fromEntries(marks), ...(when[0] && { when }) };

@@ -2,10 +2,12 @@
  * Which of the built programs contain code with a known fault. govulncheck looks into the programs themselves, with the
  * newest data of the Go project. The data are a Go module, so the module proxy is all that is asked.
  */
+
 import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { count } from '../base/words.ts';
 import type { Builder } from './builder/builder.ts';
 import { type Component, programsOf } from './component.ts';
 import { runWithGo } from './go-run.ts';
@@ -135,7 +137,7 @@ export function faultsInWords({ data, components }: Faults): string {
   const bad = components.filter(({ faults }) => faults.length > 0);
   const clean = components.filter(({ faults }) => faults.length === 0).map(({ name }) => name);
   const lines = bad.flatMap(({ name, version, faults }) => [
-    `${name} ${version} has code with ${faults.length} known ${faults.length === 1 ? 'vulnerability' : 'vulnerabilities'}:`,
+    `${name} ${version} has code with ${count(faults.length, 'known vulnerability', 'known vulnerabilities')}:`,
     ...faults.map(
       ({ id, module, version, mended, summary }) =>
         `  ${id}  ${module} ${version}, ${mended ? `fixed in ${mended}` : 'not fixed yet'}\n    ${summary}`,

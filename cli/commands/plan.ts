@@ -1,6 +1,8 @@
 /** `kfs plan`: make, look at and check the plan. */
+
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
+import { count } from '../../base/words.ts';
 import { environmentFor, renderEnv } from '../../cluster/plan/environment.ts';
 import { parseFinishablePlan } from '../../cluster/plan/finishable.ts';
 import { formatIssue } from '../../cluster/plan/issue.ts';
@@ -114,16 +116,14 @@ function registerCheck(parent: Command): void {
         print(
           `${paint('yellow', '!')} ${paths.plan} is valid, but:\n${warnings.map(formatIssue).join('\n')}\n`,
         );
-      else if (plan) print(`${paint('green', '✔')} ${paths.plan}: ${summary(plan)}\n`);
+      else if (plan)
+        print(
+          `${paint('green', '✔')} ${paths.plan}: ${count(plan.machines.length, 'machine')}, no problems\n`,
+        );
       if (plan) return;
       if (!json) throw new PlanError(paths.plan, issues as PlanIssue[]);
       process.exitCode = 1;
     });
-}
-
-function summary(plan: Plan): string {
-  const count = plan.machines.length;
-  return `${count} ${count === 1 ? 'machine' : 'machines'}, no problems`;
 }
 
 function registerEnv(parent: Command): void {

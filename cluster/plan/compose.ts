@@ -1,6 +1,9 @@
 /** Writes a new plan as a text that a person learns from: every field with what it is for. */
+
+import { alertsFeature } from '../features/alerts.ts';
+import { backupFeature } from '../features/backup.ts';
 import { PLAN_FORMAT } from '../migrations/plan.ts';
-import { EXAMPLES, type Safeguard } from './safeguards.ts';
+import type { Feature } from './feature.ts';
 import type { WrittenPlan } from './schema.ts';
 import { VERSIONS } from './versions.ts';
 import { blockText, flowText } from './yaml-text.ts';
@@ -90,10 +93,10 @@ ${lines && `versions:\n${lines}`}`;
 const safeguards = ({ backup, alerts }: WrittenPlan): string => `\
 # Where the nightly backups go, and where the cluster reports a failure. The chapters Backups and Alerts explain
 # the choices. To do without one of them, write \`none\` in place of its fields.
-${fieldOrExample('backup', backup)}${fieldOrExample('alerts', alerts)}`;
+${fieldOrExample(backupFeature, backup)}${fieldOrExample(alertsFeature, alerts)}`;
 
-const fieldOrExample = (name: Safeguard, value: WrittenPlan[Safeguard]): string =>
-  value === undefined ? EXAMPLES[name].replace(/^(?=.)/gm, '# ') : blockText({ [name]: value });
+const fieldOrExample = ({ field, advice }: Feature, value: unknown): string =>
+  value === undefined ? advice.lines.replace(/^(?=.)/gm, '# ') : blockText({ [field]: value });
 
 const machines = (plan: WrittenPlan): string => `\
 # The machines. The first one starts the cluster alone, so it has all roles:

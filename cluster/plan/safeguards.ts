@@ -7,11 +7,6 @@ export type Safeguard = (typeof SAFEGUARDS)[number];
 
 export const NONE = 'none';
 
-export const EXAMPLES: Record<Safeguard, string> = {
-  backup: 'backup:\n  target: rest:https://attic.example.org:8000/home\n',
-  alerts: 'alerts:\n  server: https://ntfy.example.org/cluster\n',
-};
-
 /** Takes the fields that say `none` out of a plan's data, which then has the form of a plan without them. */
 export function withoutDeclined(written: unknown): { data: unknown; declined: Safeguard[] } {
   const declined = SAFEGUARDS.filter(name => (written as Record<string, unknown> | null)?.[name] === NONE);

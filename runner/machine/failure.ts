@@ -1,5 +1,7 @@
 /** What ssh says when it fails, as errors that name the next action. */
+
 import { KfsError } from '../../base/errors.ts';
+import { lastLine } from '../../base/words.ts';
 import type { SshTarget } from './machine.ts';
 
 /** Pure: from ssh's stderr to the reason. */
@@ -58,5 +60,3 @@ export const unreachable = (name: string, why: string, command?: string): KfsErr
       ? `Check that ${name} is switched on and connected to the network. Then try to log in yourself: ${command}`
       : undefined,
   });
-
-const lastLine = (text: string): string => text.trim().split('\n').at(-1)?.trim() ?? '';

@@ -436,3 +436,4 @@ parts:
       - { slug: earlier-editions, title: Clusters of earlier editions }
       - { slug: publishing, title: Publishing }
       - { slug: runbooks, title: Your own runbook }
+      - { slug: authors, title: Reference for authors }

@@ -85,8 +85,8 @@ test('`when` takes several conditions, and no declaration changes a digest', () 
   );
 });
 
-test('CONTRIBUTING.md explains every attribute', () => {
-  const guide = readFileSync(join(CHECKOUT, 'CONTRIBUTING.md'), 'utf8');
+test('the reference for authors explains every attribute', () => {
+  const guide = readFileSync(join(CHECKOUT, 'content/docs/appendices/authors.mdx'), 'utf8');
   assert.deepEqual(
     Object.keys({ ...FORMS, ...REASONS }).filter(name => !new RegExp(`\`${name}[=\`]`).test(guide)),
     [],

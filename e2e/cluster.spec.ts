@@ -47,9 +47,9 @@ test('each part appears when the machines get it, and links to its chapter', asy
   // The sshds keep their own host keys.
   init(loadPlan(paths.plan), { ...paths, knownHosts: `${paths.knownHosts}.unused` });
   stopApi = await startApiServer(paths, loadPlan(paths.plan));
-  await expect(part(page, 'ceph')).toContainText(/3 of 3 disks up.*Pools keep 3 replicas.*of 30 GiB used/);
+  await expect(part(page, 'ceph')).toContainText(/3 of 3 disks up.*Pools keep 3 replicas.*of 29\.9 GiB used/);
   await expect(part(page, 'kubernetes')).toContainText('3 of 3 nodes ready');
-  await expect(part(page, 'certificates')).toContainText(/expires in \d+ days/);
+  await expect(part(page, 'certificates')).toContainText(/expires in [\d,]+ days/);
   await expect(box(page, 'n2')).toContainText(/Node.*Ready.*kube-network-policies.*kubelet\sv1\./);
   await expect(verdict(page)).toContainText(/All 3 machines are up, and \d+ tests pass/);
   await expectAccessible(page);

@@ -283,7 +283,7 @@ export const routeTime = ({ allowMs }: Pick<Route, 'allowMs'>): string =>
   `about ${timeWords(allowMs > 2 * HOUR ? Math.round(allowMs / HOUR) * HOUR : allowMs)}`;
 
 export const endWords = ({ route }: Standing): string =>
-  route ? `No step is left to do on the route “${route.title}”.` : 'No step is left to do for your plan.';
+  route ? `No step is left to do on the route “${route.title}”.` : 'No step is left to do.';
 
 /** `12 of 705 proven, about 18 h left`. */
 export const standingWords = ({ progress, leftMs }: Standing): string =>

@@ -47,8 +47,10 @@ const part = fields({
   chapters: z.array(fields({ ...page, pages: z.array(fields(page)).default([]) })).default([]),
 });
 
+const host = fields({ name: hostName, roles: z.array(role).default([]), variables });
+
 const hosts = z
-  .array(fields({ name: hostName, roles: z.array(role).default([]), variables }))
+  .array(z.preprocess(one => (typeof one === 'string' ? { name: one } : one), host))
   .superRefine((all, context) => {
     for (const [index, { name }] of all.entries())
       if (all.findIndex(other => other.name === name) < index)

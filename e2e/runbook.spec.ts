@@ -12,7 +12,7 @@ test('a runbook’s pages run its steps, and neither offer nor request anything 
   page.on('websocket', socket =>
     socket.on(
       'framereceived',
-      ({ payload }) => payload.includes('"refused"') && refused.push(String(payload)),
+      ({ payload }) => payload.includes('bad-message') && refused.push(String(payload)),
     ),
   );
   await page.goto(runner.at('/sweep/'));

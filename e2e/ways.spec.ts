@@ -102,7 +102,7 @@ test('the form of the plan takes a target for backups and a site, and forgets th
   const sites = page.getByRole('group', { name: 'Sites' });
   await sites.getByRole('button', { name: 'Add one' }).click();
   await sites.getByLabel('Name', { exact: true }).fill('photos');
-  await expect(file).toContainText('name: "photos"');
+  await expect(file).toContainText('name: photos');
   await expectAccessible(page);
   await sites.getByRole('button', { name: 'Remove' }).click();
   await expect(file).not.toContainText('photos');

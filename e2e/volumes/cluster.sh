@@ -20,7 +20,7 @@ within() {
 # Builds optional components, and puts their images into the registry.
 with_software() {
   kfs software build "$@" > /dev/null
-  kfs check base-image-list > /dev/null || kfs run base-image-list base-registry-fill --force
+  kfs run base-image-list base-registry-fill --force
 }
 
 fresh_namespace() {

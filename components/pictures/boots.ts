@@ -8,7 +8,7 @@ export const boots: Tracks = {
       name: 'Installation',
       stations: [
         { part: 'firmware', text: 'boots from the USB stick' },
-        { part: 'boot loader', text: 'starts the kernel with `kfs-install.target`' },
+        { part: 'boot loader', text: 'starts the kernel with the installer as its target' },
         {
           part: 'initial RAM disk',
           text: 'runs the installer, which writes the image and the config to the disk',

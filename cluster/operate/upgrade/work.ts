@@ -6,8 +6,8 @@ import type { Cells } from '../../../runner/run/cells/derive.ts';
 import { latest } from '../../../runner/run/cells/fold.ts';
 import { type Book, type CellRef, keyOf } from '../../../runner/run/cells/subjects.ts';
 import { expand } from '../../../runner/run/series/selection.ts';
-import { ofLab } from '../../plan/plan.ts';
 import { MIGRATES_BEFORE } from '../../migrations/steps.ts';
+import { ofLab } from '../../plan/plan.ts';
 import { type Change, versionVariable } from './versions.ts';
 
 /** Steps with these pass the mirror or the plan on, so another version may leave their copies behind. */
@@ -48,7 +48,10 @@ export function workOf(book: Book, cells: Cells, changes: Change[], adds = false
     const before = MIGRATES_BEFORE[step];
     return book.manifest.steps.findIndex(({ id }) => id === (before ?? step)) - (before ? 0.5 : 0);
   };
-  return cells.all().filter(cell => keys.has(keyOf(cell))).sort((a, b) => place(a) - place(b));
+  return cells
+    .all()
+    .filter(cell => keys.has(keyOf(cell)))
+    .sort((a, b) => place(a) - place(b));
 }
 
 /** The settings that were never made, although the reader has passed their place, those that the book lists, and the migrations. */

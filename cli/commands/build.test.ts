@@ -37,7 +37,7 @@ test('a book outside the checkout imports what Starlight and this book offer, an
   const out = join(folder, 'importing');
   const imports = [
     "import { Card } from '@astrojs/starlight/components';",
-    "import Words from '../../components/prose/Words.astro';",
+    "import Words from '../../../components/prose/Words.astro';",
     "import Own from '../../../components/Own.astro';",
   ];
   const book = bookOf(

@@ -13,7 +13,8 @@ import { commandsOf } from './workflows.ts';
 
 const REPOSITORY = 'https://forge.test/owner/book';
 const BOOK = {
-  'content/book.yaml': 'title: Small\nparts: [{ slug: part, title: A part, chapters: [{ slug: start }] }]\n',
+  'content/book.yaml':
+    'title: Small\ncluster: true\nparts: [{ slug: part, title: A part, chapters: [{ slug: start }] }]\n',
   'content/docs/index.mdx': `---\ntitle: Small\ntemplate: splash\n---\n
 import Cover from '../../components/prose/Cover.astro';\n\n<Cover />\n`,
   'content/docs/part/start.mdx': `---\ntitle: Start\n---\n

@@ -33,7 +33,8 @@ export function joining(
   // Their turns would wait for a machine that is off.
   const reserves = off.length > 0 ? [] : reserveSteps(book, reached, absent);
 
-  const isForNewMachine: Rule = (step, { subject }) => names.includes(subject) && (reached.has(step.id) || step.undoes !== undefined);
+  const isForNewMachine: Rule = (step, { subject }) =>
+    names.includes(subject) && (reached.has(step.id) || step.undoes !== undefined);
   const appliesOnlyNow: Rule = (step, { subject }) =>
     names.length > 0 && reached.has(step.id) && !before.subjects(step.id).includes(subject);
   const isMissingReserve: Rule = (step, ref) => reserves.includes(step.id) && !latest(cells.folded(ref));
@@ -45,7 +46,8 @@ export function joining(
   };
 
   // A new machine has nothing to undo that would be worth waiting for a turn.
-  const isOptional: Rule = step => leavesOut('join', step) || Boolean(cells.skipped(step) ?? (step.undoes && step.turn));
+  const isOptional: Rule = step =>
+    leavesOut('join', step) || Boolean(cells.skipped(step) ?? (step.undoes && step.turn));
   const waitsForAbsent: Rule = (step, { subject }) =>
     absent.includes(subject) || (step.allMachines === true && absent.length > 0);
   // A new machine's installation is only checked. Any other work by hand needs somebody who is there.

@@ -1,6 +1,7 @@
 # The book's outline: parts and chapters in reading order. A page's file is content/docs/PART/SLUG.mdx.
 # A chapter whose file doesn't exist is shown in the outline as not written yet, and nowhere else.
 # `ends` says what holds when the chapter is done; the outline page shows it.
+# `under` lists a page below another heading in the sidebar and the outline. Its place in the reading order stays.
 title: Kubernetes From Scratch
 # The site has the pages Cluster, Machine, Plan, and Certificates.
 cluster: true
@@ -92,7 +93,7 @@ parts:
             title: Running the steps by hand
             ends: Your terminals are ready to follow the book without the runner.
   - slug: one-machine
-    title: One machine
+    title: "Course: one machine"
     chapters:
       - slug: prerequisites
         title: Prerequisites
@@ -129,6 +130,7 @@ parts:
             ends: The machine is installed, and presents the host key that you pinned.
           - slug: os-refusals
             title: Test the hardening
+            under: Drills
             ends: The machine comes back from a reboot with the same settings.
           - slug: os-network
             title: Install over the network
@@ -256,9 +258,11 @@ parts:
             ends: You can find out why a pod fails, and roll back a Deployment.
           - slug: proof-conformance
             title: Conformance tests
+            under: Drills
             ends: The cluster passes conformance tests.
           - slug: proof-recovery
             title: Recovery from failures
+            under: Drills
             ends: Everything recovers after a power failure.
           - slug: proof-first-week
             title: Running everyday workloads
@@ -267,7 +271,7 @@ parts:
             title: Remove the examples
             ends: You know how to remove everything that only served the lessons.
   - slug: many-machines
-    title: Many machines
+    title: "Guides: many machines"
     chapters:
       - slug: scale-out
         title: Scale out
@@ -290,12 +294,15 @@ parts:
             ends: A pod has moved to another node with its block device.
           - slug: scale-out-ledger
             title: Measure downtime
+            under: Drills
             ends: A load generator on each machine records pauses and lost writes.
           - slug: scale-out-drills
             title: High availability drills
+            under: Drills
             ends: Each machine has failed once, and no data was lost.
           - slug: scale-out-household
             title: Network and power outages
+            under: Drills
             ends: No data was lost in a switch restart or a full power outage.
           - slug: scale-out-fourth
             title: Add or replace a machine
@@ -311,7 +318,7 @@ parts:
             title: PXE from the cluster
             ends: A machine joins your cluster while your workstation is off.
   - slug: living-with-it
-    title: Living with it
+    title: &guides "Guides: living with it"
     chapters:
       - slug: applications
         title: Your applications
@@ -334,12 +341,14 @@ parts:
             ends: You have logged in to Miniflux.
           - slug: applications-drills
             title: Rolling updates under load
+            under: Drills
             ends: Updates drop no requests, and the application has survived a power failure.
           - slug: applications-charts
             title: Popular charts and other users
             ends: You know what well-known charts need here, and how to share a namespace.
           - slug: applications-conformance
             title: Gateway API conformance
+            under: Drills
             ends: Your build of Traefik has passed the Gateway API's tests for HTTP.
       - slug: operators
         title: Operators and CloudNativePG
@@ -353,6 +362,7 @@ parts:
             ends: The first backup is on the target, and kfs-status monitors the next ones.
           - slug: backups-faults
             title: When a backup fails
+            under: Drills
             ends: Four backups have failed, and the earlier ones are intact.
       - slug: restoring
         title: Restoring files and volumes
@@ -373,6 +383,7 @@ parts:
         pages:
           - slug: alerts-drills
             title: Test the alerts
+            under: Drills
             ends: Each failure has raised exactly one alert.
       - slug: public-certificates
         title: Let's Encrypt certificates
@@ -412,16 +423,17 @@ parts:
             ends: Each machine has booted a new image and kept it.
           - slug: upgrades-drills
             title: Automatic OS rollback
+            under: Drills
             ends: A machine has survived three failed upgrades without your help.
       - slug: the-year
         title: Maintenance and next steps
         ends: You know what maintenance your cluster needs, and when.
   - slug: appendices
-    title: Appendices
+    title: Reference
     numbered: false
     chapters:
-      - { slug: emergency, title: When the cluster is down }
-      - { slug: dhcp, title: DHCP and DNS from the cluster }
+      - { slug: emergency, title: When the cluster is down, under: *guides }
+      - { slug: dhcp, title: DHCP and DNS from the cluster, under: *guides }
       - { slug: files-and-ports, title: Files and ports }
       - { slug: times-and-sizes, title: Times and sizes }
       - { slug: messages, title: Common error messages }

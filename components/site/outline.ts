@@ -15,6 +15,7 @@ export interface ShownPage {
   optional: boolean;
   /** What holds at its end, as `book.yaml` says; may be nothing. */
   ends: string;
+  under: string;
 }
 
 export interface ShownChapter extends ShownPage {
@@ -41,7 +42,7 @@ export function shownOutline({ outline, manifest }: CompiledBook): ShownOutline 
   const written = new Map(
     manifest.chapters.flatMap(chapter => [...chapter.pages, chapter]).map(page => [page.slug, page]),
   );
-  const shown = ({ slug, title, ends = '' }: OutlinePage): ShownPage => {
+  const shown = ({ slug, title, ends = '', under = '' }: OutlinePage): ShownPage => {
     const page = written.get(slug);
     const steps = page?.steps.map(id => stepById(manifest, id)) ?? [];
     const pages = manifest.chapters.find(chapter => chapter.slug === slug)?.pages ?? [page];
@@ -52,6 +53,7 @@ export function shownOutline({ outline, manifest }: CompiledBook): ShownOutline 
       allowMs: pages.reduce((sum, one) => sum + (one?.allowMs ?? 0), 0),
       optional: steps.length > 0 && steps.every(step => leavesOut('route', step)),
       ends: typographic(ends),
+      under: typographic(under),
     };
   };
   return {
@@ -67,6 +69,21 @@ export function shownOutline({ outline, manifest }: CompiledBook): ShownOutline 
       })),
     })),
   };
+}
+
+/** The contents, with each page that has `under` below that heading. A new heading goes before the last part. */
+export function contentsOf({ parts }: ShownOutline): Omit<ShownPart, 'slug'>[] {
+  const listed = parts.flatMap(({ title, chapters }) =>
+    chapters.flatMap(chapter => [
+      { ...chapter, under: chapter.under || title, pages: chapter.pages.filter(({ under }) => !under) },
+      ...chapter.pages.filter(({ under }) => under).map(page => ({ ...page, number: '', pages: [] })),
+    ]),
+  );
+  const order = parts.map(({ title }) => title);
+  const placeOf = (title: string) => (order.includes(title) ? order.indexOf(title) : order.length - 1.5);
+  return [...Map.groupBy(listed, ({ under }) => under)]
+    .map(([title, chapters]) => ({ title, chapters }))
+    .sort((a, b) => placeOf(a.title) - placeOf(b.title));
 }
 
 /** The chapter of a page, with its part; undefined for a page that is no chapter's. */

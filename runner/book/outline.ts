@@ -11,6 +11,8 @@ export interface OutlinePage {
   title: string;
   /** What the reader has at the end of the page. */
   ends?: string;
+  /** The heading that lists it in the contents, in place of its part or chapter. */
+  under?: string;
   /** Path below the docs folder; absent while the page is not written. */
   file?: string;
 }
@@ -69,10 +71,10 @@ function chaptersOf(
   number: string,
   bySlug: Map<string, string>,
 ): OutlineChapter[] {
-  const toPage = ({ slug: name, title, ends }: Omit<OutlinePage, 'file'>): OutlinePage => {
+  const toPage = ({ slug: name, title, ends, under }: Omit<OutlinePage, 'file'>): OutlinePage => {
     const slug = `${part.slug}/${name}`;
     const file = bySlug.get(slug);
-    return { slug, title, ...(ends && { ends }), ...(file === undefined ? {} : { file }) };
+    return { slug, title, ...(ends && { ends }), ...(under && { under }), ...(file && { file }) };
   };
   return part.chapters.map((chapter, index) => ({
     ...toPage(chapter),

@@ -17,7 +17,7 @@ const fields = <Shape extends z.ZodRawShape>(shape: Shape) =>
 
 const text = z.string();
 const names = z.array(text);
-const page = { slug: text, title: text.default(''), ends: text.default('') };
+const page = { slug: text, title: text.default(''), ends: text.default(''), under: text.default('') };
 
 const route = fields({
   name: text,

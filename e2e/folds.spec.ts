@@ -1,5 +1,5 @@
 /** Folded steps, and the folded lines of a unit. The tests go on from each other. */
-import { writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { compileBook } from '../runner/book/compile.ts';
@@ -27,6 +27,8 @@ test('a folded step is one line that says when it applies, until it is linked or
     'Rejoin Only if you replace a machine',
     'peers Only if your cluster has several machines',
     'A long script One step to run',
+    'Make the directories 2 steps to run',
+    'One problem',
   ]);
   await expect(page.getByText('The new machine joins the others.')).toBeHidden();
   await expect(step(page, 'peers')).toBeHidden();
@@ -75,6 +77,42 @@ test('a fold opens when its step is the next to do', async ({ page, runner }) =>
   await expect(step(page, 'script')).toBeHidden();
   await prove(page, 'before-the-script');
   await expect(step(page, 'script')).toBeVisible();
+});
+
+test('a support fold runs its steps from one line, and opens only for a failure', async ({
+  page,
+  runner,
+}) => {
+  const other = await page.context().newPage();
+  for (const tab of [other, page]) await tab.goto(runner.at(PAGE));
+  const state = (tab: Page) => tab.locator('.kfs-support-line .kfs-state');
+  const run = page.getByRole('button', { name: /^Run ?: Make the directories/ });
+  await prove(page, 'script');
+  await expect(state(page)).toHaveText('not run');
+  await expect(step(page, 'first-directory')).toBeHidden();
+  writeFileSync(join(runner.state, 'two'), '');
+  await run.click();
+  for (const tab of [page, other]) {
+    await expect(state(tab)).toHaveText('failed');
+    await expect(step(tab, 'second-directory').getByText('Remove the file.')).toBeVisible();
+  }
+  await page.getByText('Make the directories', { exact: true }).click();
+  rmSync(join(runner.state, 'two'));
+  await run.click();
+  for (const tab of [page, other]) await expect(state(tab)).toHaveText('proven');
+  await expect(step(page, 'second-directory')).toBeHidden();
+  await page.reload();
+  await expect(state(page)).toHaveText('proven');
+  await expect(run).toHaveCount(0);
+  await expect(step(page, 'second-directory')).toBeHidden();
+});
+
+test('What can go wrong is folded until a link leads to it', async ({ page, runner }) => {
+  await page.goto(runner.at(PAGE));
+  const row = page.getByRole('cell', { name: 'Remove the file.' });
+  await expect(row).toBeHidden();
+  await page.goto(`${runner.origin}${PAGE}#what-can-go-wrong`);
+  await expect(row).toBeInViewport();
 });
 
 test('a fold opens when its step fails, and when the plan gets a second machine', async ({

@@ -192,7 +192,7 @@ test('after a restart, the old tab says what to do, also after a reload, until i
   await expect(notice).toContainText('Open the URL that it printed last');
   await page.reload();
   await expect(notice).toContainText('Open the URL that it printed last');
-  await expect(page.getByText('You are reading the book without its runner')).toBeHidden();
+  await expect(page.getByText('To run the steps from this page')).toBeHidden();
   await expectAccessible(page);
 
   const other = await context.newPage();

@@ -5,7 +5,7 @@
 import { effect } from '@preact/signals';
 import { type FunctionComponent, render } from 'preact';
 import { Chapter } from './chapter.tsx';
-import { watchFolds } from './folds.ts';
+import { watchFolds } from './folds.tsx';
 import { Connection, callDock, dockCall, Pages } from './header.tsx';
 import { Notices } from './notices.tsx';
 import { Ring } from './ring.tsx';

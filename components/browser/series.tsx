@@ -34,13 +34,15 @@ export function followSeries(): void {
   effect(() => {
     const state = store.value;
     if (!isActive(state.series)) last = undefined;
-    const next = isActive(state.series) && controlsOf(goingSteps(state)[0]?.cell.step);
+    const controls = isActive(state.series) ? controlsOf(goingSteps(state)[0]?.cell.step) : null;
+    const line = controls?.closest('.kfs-support:has(> :not([open]) kfs-step)');
+    const next = line ?? controls;
     if (!next || next === last) return;
     const box = last?.getBoundingClientRect();
     const follows = box
       ? box.bottom > 0 && box.top < innerHeight
       : hasAsked || (scrollY === 0 && !location.hash);
-    if (follows) next.scrollIntoView({ behavior: 'instant' });
+    if (follows) next.scrollIntoView({ behavior: 'instant', block: line ? 'nearest' : 'start' });
     last = next;
     hasAsked = false;
   });

@@ -7,7 +7,7 @@ import { cellsOf, isPlanBroken, type State } from './state.ts';
 import { ago, STATUS_WORDS, WHERE_MACHINES_ARE_NAMED } from './words.ts';
 
 /** The order in which states need the reader. */
-const URGENCY: CellStatus[] = [
+export const URGENCY: CellStatus[] = [
   'hands',
   'lost',
   'running',

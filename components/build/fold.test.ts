@@ -42,6 +42,21 @@ test('the condition follows from the steps, if they share one', () => {
   assert.throws(() => render('<Fold>\n\ntext\n\n</Fold>\n'), /chapter\.mdx:1: this fold has no title/);
 });
 
+test('a support fold refuses a step that needs the reader', () => {
+  const fold = (attributes: string) =>
+    render(
+      `<Fold title="T" support>\n\n\`\`\`sh event="e" on="first" optional="lesson" ${attributes}\nid\n\`\`\`\n\n</Fold>\n`,
+    );
+  assert.match(fold(''), /class="kfs-support"/);
+  assert.throws(() => fold('hands="1m"'), /chapter\.mdx:3: e needs the reader/);
+});
+
+test('What can go wrong is folded, unless it is the whole page', () => {
+  const troubles = '## What can go wrong\n\n| a | b | c |\n|-|-|-|\n| 1 | 2 | 3 |\n| 4 | 5 | 6 |\n';
+  assert.deepEqual(folds(`| a |\n|-|\n| 1 |\n\n${COMMON}${troubles}`), ['2 problems']);
+  assert.deepEqual(folds(troubles), []);
+});
+
 test('a step for several machines folds by itself, except on a page about them', () => {
   const several = show('c', 'on="first" when="several"');
   assert.deepEqual(folds(COMMON + several), ['c Only if your cluster has several machines (plan)']);

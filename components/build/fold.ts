@@ -1,4 +1,4 @@
-/** A step that most readers don't need yet is folded to one line, which says when it applies. */
+/** What most readers needn't read is folded to one line, which says what it does or when it applies. */
 import type { Step } from '../../runner/book/manifest.ts';
 import { element, type PageNode, text } from './nodes.ts';
 import { pieces } from './pieces.ts';
@@ -8,6 +8,8 @@ export interface Fold {
   title: string;
   /** Follows "Only if". It names a situation that the plan can't tell. */
   when?: string;
+  /** Its steps are needed, but teach nothing. With a runner, its line runs them. */
+  support?: boolean;
 }
 
 const SEVERAL = 'your cluster has several machines';
@@ -22,24 +24,29 @@ export function conditionOf(step: Step): string | undefined {
 export const foldsByItself = (step: Step, page: readonly Step[]): boolean =>
   conditionOf(step) !== undefined && page.filter(conditionOf).length * 2 < page.length;
 
-/** `data-by-plan` tells `components/browser/folds.ts` to open it if the plan has machines for its steps. */
-export function foldElement({ title, when }: Fold, steps: readonly Step[], content: PageNode[]): PageNode {
+/** `data-by-plan` tells `components/browser/folds.tsx` to open it if the plan has machines for its steps. */
+export function foldElement(fold: Fold, steps: readonly Step[], content: PageNode[]): PageNode {
+  const { title, when, support } = fold;
   const [shared, ...others] = new Set(steps.map(conditionOf));
   const condition = when ?? (others.length === 0 ? shared : undefined);
   // A reader who pastes the steps must not take a fold without a condition for an aside.
   const note = condition ? `Only if ${condition}` : requiredWords(steps);
-  return element(
-    'details',
-    { class: 'kfs-folded', ...(condition === SEVERAL && !when && { 'data-by-plan': '' }) },
-    [
-      element('summary', {}, [
-        element('span', { class: 'kfs-folded-title' }, inline(title)),
-        ...(note ? [text(' '), element('span', { class: 'kfs-folded-when' }, inline(note))] : []),
-      ]),
-      ...content,
-    ],
-  );
+  if (support) return element('div', { class: 'kfs-support' }, [details({}, title, note, content)]);
+  return details(condition === SEVERAL && !when ? { 'data-by-plan': '' } : {}, title, note, content);
 }
+
+/** A table What can go wrong. A link to its heading opens it. */
+export const troublesElement = (table: PageNode, rows: number): PageNode =>
+  details({ 'data-troubles': '' }, rows === 1 ? 'One problem' : `${rows} problems`, '', [table]);
+
+const details = (data: Record<string, string>, title: string, note: string, content: PageNode[]): PageNode =>
+  element('details', { class: 'kfs-folded', ...data }, [
+    element('summary', {}, [
+      element('span', { class: 'kfs-folded-title' }, inline(title)),
+      ...(note ? [text(' '), element('span', { class: 'kfs-folded-when' }, inline(note))] : []),
+    ]),
+    ...content,
+  ]);
 
 function requiredWords(steps: readonly Step[]): string {
   const { length } = steps.filter(step => step.kind !== 'show' && !step.asked && !step.lesson && !step.drill);

@@ -128,14 +128,14 @@ test('the recorded run is shown for its own text only', () => {
   record({
     go: {
       digest: steps[0]!.digest,
-      durationMs: 2100,
+      durationMs: 21_000,
       subject: 'm1',
       output: ' made <it>:  \n    indented\n\n\ttoo\n',
     },
     drill: { digest: 'older', durationMs: 5, subject: 'm1', output: 'secret of old' },
   });
   const html = render(CHAPTER);
-  assert.match(html, /Took 2\.1(\u00a0|&nbsp;)s in the recorded run\./);
+  assert.match(html, /Took 21(\u00a0|&nbsp;)s in the recorded run\./);
   assert.match(
     html,
     /<details class="kfs-output"[^>]*>.*<samp> made &lt;it&gt;: {2}\n {4}indented\n\n\ttoo\n<\/samp>/s,

@@ -11,7 +11,8 @@ import { BookError } from '../../runner/book/finding.ts';
 import type { Step } from '../../runner/book/manifest.ts';
 import { parseMeta } from '../../runner/book/meta.ts';
 import { placeNotes } from '../../runner/book/notes.ts';
-import { type Fold, foldElement, foldsByItself } from './fold.ts';
+import { TROUBLE_ANCHOR } from '../../runner/book/troubles.ts';
+import { type Fold, foldElement, foldsByItself, troublesElement } from './fold.ts';
 import { type Hardening, repeatedLines } from './hardening.ts';
 import type { PageNode } from './nodes.ts';
 import { readRecord } from './record.ts';
@@ -28,7 +29,7 @@ export interface StepsPluginOptions {
 /** For `satteri({ mdastPlugins: [stepsPlugin({ book })] })`. */
 export function stepsPlugin({ book, hardening, roles }: StepsPluginOptions): MdastPluginEntry {
   return ({ source, fileURL }) => {
-    if (!/^\s*[>\s]*(`{3,}|~{3,}|<Fold\b)/m.test(source)) return null;
+    if (!/^\s*[>\s]*(`{3,}|~{3,}|<Fold\b|#+ What can go wrong)/m.test(source)) return null;
     const chapter = compileChapter(source, fileURL ? fileURLToPath(fileURL) : 'chapter.mdx', { roles });
     const { steps } = chapter;
     const { notes, findings: misplaced } = placeNotes(chapter);
@@ -61,6 +62,13 @@ export function stepsPlugin({ book, hardening, roles }: StepsPluginOptions): Mda
         const alone = !folded.has(step) && !step.exercise && foldsByItself(step, steps);
         return (alone ? foldElement({ title: `\`${step.id}\`` }, [step], [shown]) : shown) as never;
       },
+      table(node) {
+        const { headings } = chapter.parsed;
+        const heading = headings.findLast(({ place }) => place.line < (node.position?.start.line ?? 0));
+        const isWholePage = headings.length === 1 && steps.length === 0;
+        if (heading?.anchor !== TROUBLE_ANCHOR || isWholePage) return;
+        return troublesElement(node as PageNode, node.children.length - 1) as never;
+      },
       mdxJsxFlowElement(node, context) {
         if (node.name === 'Notes') context.removeNode(node);
         if (node.name !== 'Fold' || !node.position) return;
@@ -68,6 +76,11 @@ export function stepsPlugin({ book, hardening, roles }: StepsPluginOptions): Mda
         const inside = steps.filter(({ place }) => place.line > start.line && place.line < end.line);
         for (const step of inside) folded.add(step);
         const fold = foldOf(node, `${chapter.parsed.file}:${start.line}`);
+        const attended = fold.support && inside.find(step => step.destroys || step.handsMs !== undefined);
+        if (attended)
+          throw new Error(
+            `${chapter.parsed.file}:${attended.place.line}: ${attended.id} needs the reader. Move it out of the support fold.`,
+          );
         return foldElement(fold, inside, [...node.children] as PageNode[]) as never;
       },
     });
@@ -75,12 +88,12 @@ export function stepsPlugin({ book, hardening, roles }: StepsPluginOptions): Mda
 }
 
 function foldOf(node: MdastNode & { type: 'mdxJsxFlowElement' }, place: string): Fold {
-  const [title, when] = ['title', 'when'].map(name => {
+  const [title, when, support] = ['title', 'when', 'support'].map(name => {
     const found = node.attributes.find(each => each.type === 'mdxJsxAttribute' && each.name === name);
-    return typeof found?.value === 'string' ? found.value : undefined;
+    return found && (typeof found.value === 'string' ? found.value : '');
   });
   if (!title) throw new Error(`${place}: this fold has no title. Write <Fold title="…">.`);
-  return { title, when };
+  return { title, when, support: support !== undefined };
 }
 
 function placesOf(steps: readonly Step[]): [Map<string, Step>, Set<string>] {

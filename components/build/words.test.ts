@@ -43,12 +43,9 @@ test('what to know before it runs', () => {
   ]);
 });
 
-test('what a reader without the runner must know: limits of time, and what to repeat for a new machine', () => {
+test('what a reader without the runner must know: how long to wait, and what to repeat for a new machine', () => {
   const words = (meta: string) => hintWords(one(meta));
-  assert.deepEqual(words('step="a" on="first" settle="2m" timeout="90m"'), [
-    'May need up to 2 min to pass.',
-    'Time limit: 1 h 30 min.',
-  ]);
+  assert.deepEqual(words('step="a" on="first" settle="2m"'), ['May need up to 2 min to pass.']);
   assert.deepEqual(words('step="a" on="workstation" optional="byhand"'), [
     'Run it again when you add a machine.',
   ]);
@@ -60,9 +57,10 @@ test('a page about several machines need not say so at each step', () => {
 
 test('a record of another text is said to be one', () => {
   const step = one('show="a" on="first"');
-  const record = { durationMs: 3000, subject: 'm1' };
+  const record = { durationMs: 30_000, subject: 'm1' };
   assert.equal(recordWords(step, undefined), '');
-  assert.equal(recordWords(step, { ...record, digest: step.digest }), 'Took 3.0\u00a0s in the recorded run.');
+  assert.equal(recordWords(step, { ...record, digest: step.digest }), 'Took 30\u00a0s in the recorded run.');
+  assert.equal(recordWords(step, { ...record, digest: step.digest, durationMs: 3000 }), '');
   assert.equal(
     recordWords(step, { ...record, digest: 'x' }),
     'The recorded run used an older text of this step.',

@@ -2,7 +2,6 @@
 
 import { duration, unbroken } from '../../base/duration.ts';
 import { againForNewMachines } from '../../cluster/plan/growth.ts';
-import { DEFAULT_TIMEOUT_MS } from '../../runner/book/attributes.ts';
 import type { Step } from '../../runner/book/manifest.ts';
 
 const MACHINES: Record<string, string> = {
@@ -63,19 +62,20 @@ export function noticeWords(step: Step, page: { several: boolean }): string[] {
 /** What the runner takes care of, and a reader without it must know. These are no warnings. */
 export function hintWords(step: Step): string[] {
   return [
-    ...(step.lesson && !step.exercise ? ['A lesson: your cluster is complete without it.'] : []),
+    ...(step.lesson && !step.exercise ? ['Optional lesson.'] : []),
     ...(againForNewMachines(step) ? ['Run it again when you add a machine.'] : []),
     ...(step.installs && step.kind === 'step' ? ['A rerun goes one machine at a time.'] : []),
     ...(step.settleMs > 0 ? [`May need up to ${duration(step.settleMs)} to pass.`] : []),
-    ...(step.timeoutMs !== DEFAULT_TIMEOUT_MS ? [`Time limit: ${duration(step.timeoutMs)}.`] : []),
   ];
 }
 
-/** What the recorded run says of a step; empty when it has none. */
+const NOTICEABLE_MS = 10_000;
+
+/** What the recorded run says of a step; empty when it has none, or nobody had to wait. */
 export function recordWords(step: Step, record: StepRecord | undefined): string {
   if (!record) return '';
   if (record.digest !== step.digest) return 'The recorded run used an older text of this step.';
-  return `Took ${unbroken(record.durationMs)} in the recorded run.`;
+  return record.durationMs < NOTICEABLE_MS ? '' : `Took ${unbroken(record.durationMs)} in the recorded run.`;
 }
 
 export interface StepRecord {

@@ -1,12 +1,16 @@
 /** Opens the folds around whatever a link or a search leads to. */
+import { TROUBLE_ANCHOR } from '../../runner/book/troubles.ts';
+
 const FOUND = 'kfs.found';
 
 function revealTarget(): void {
   const target = document.querySelector(':target');
-  const fold = target?.parentElement?.closest('details');
-  if (!fold || fold.open) return;
-  fold.open = true;
-  target?.scrollIntoView();
+  const closed = 'details:not([open])';
+  const folds = document.querySelectorAll<HTMLDetailsElement>(
+    target?.id === TROUBLE_ANCHOR ? `${closed}[data-troubles]` : `${closed}:has(:target)`,
+  );
+  for (const fold of folds) fold.open = true;
+  if (folds.length > 0) target?.scrollIntoView();
 }
 
 /** For a hit of the book's search, which may be on this page or on the next one. */

@@ -31,7 +31,7 @@ export function termsPlugin(glossary: GlossaryTerm[]) {
           element('a', { href: `${GLOSSARY}#${term.id}`, 'aria-describedby': id }, [...node.children]),
           element(
             'span',
-            { class: 'definition', role: 'tooltip', id, 'data-pagefind-ignore': '' },
+            { class: 'definition', role: 'tooltip', id, hidden: 'hidden', 'data-pagefind-ignore': '' },
             inline(term.text),
           ),
         ]);

@@ -169,6 +169,7 @@ export type ServerMessage =
 interface SeriesAsk {
   request: number;
   what: string[];
+  from?: string;
   to?: string;
   route?: string;
   stale?: boolean;

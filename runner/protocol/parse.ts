@@ -8,6 +8,7 @@ export const name = z.string().regex(/^(?!.*\.\.)[A-Za-z0-9][A-Za-z0-9._:/+-]{0,
 export const digest = z.string().regex(/^[0-9a-f]{64}$/);
 const selection = {
   what: z.array(name).max(500),
+  from: name.optional(),
   to: name.optional(),
   route: name.optional(),
   stale: z.boolean().optional(),

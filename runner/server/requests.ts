@@ -193,11 +193,11 @@ function assertPlan({ runner, planProblem }: Hub): void {
 function selectionOf(hub: Hub, ask: Asked<'series' | 'series.preview'>): Selection {
   assertBook(hub, ask.book);
   assertPlan(hub);
-  const { what, to, route, stale, subjects } = ask;
-  const selection: Selection = { what, ...(to !== undefined && { to }) };
+  const { what, from, to, route, stale, subjects } = ask;
+  const selection: Selection = { what, ...(from && { from }), ...(to && { to }) };
   if (route) selection.route = route;
   if (stale) selection.stale = true;
   if (subjects) selection.subjects = subjects;
-  for (const name of to === undefined ? what : [...what, to]) assertNamed(hub, name);
+  for (const name of [...what, from, to]) if (name) assertNamed(hub, name);
   return selection;
 }

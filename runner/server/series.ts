@@ -169,7 +169,8 @@ function count({ info, open }: Shown, result: Omit<RunResult, 'durationMs'>): vo
   else info.problems.push({ step, subject, outcome, reason });
 }
 
-export function titleOf(manifest: Manifest, { what, to, route, stale }: Selection): string {
+export function titleOf(manifest: Manifest, { what, from, to, route, stale }: Selection): string {
+  if (from && to) return from === to ? from : `${from} to ${to}`;
   const pages = manifest.chapters.flatMap(chapter => chapter.pages);
   const titles = pages.filter(({ slug }) => what.includes(slug)).map(({ title }) => title);
   const whole = manifest.routes?.find(({ name }) => name === route)?.title ?? 'the whole book';

@@ -156,7 +156,7 @@ test('a long line of code is there to its end, within the sheet; a folded step a
 
 test('the paper is the one asked for, and nothing of the runner is on it', { skip }, async () => {
   assert.match(await run('pdfinfo', pdf), /Page size: +612 x 792 pts/);
-  assert.doesNotMatch((await sheets()).join(), /without its runner|Copy to clipboard|Search/);
+  assert.doesNotMatch((await sheets()).join(), /To run the steps from this page|Copy to clipboard|Search/);
 });
 
 test('a file that is no PDF stays, and the command says so before it begins', async () => {

@@ -157,10 +157,13 @@ parts:
             ends: containerd runs a container.
           - slug: base-registry
             title: The image registry
-            ends: The registry serves images and rejects writes from the network.
+            ends: containerd pulls images from your registry.
           - slug: base-snapshots
             title: Scheduled etcd snapshots
             ends: kfs-status reports that all services are healthy.
+          - slug: base-depth
+            title: Base services in depth
+            ends: You have tested the firewall, the log, the registry, and the snapshots.
           - slug: base-exercises
             title: "Exercises: base services"
             ends: You have diagnosed and fixed two failures.
@@ -190,6 +193,9 @@ parts:
           - slug: control-managers
             title: Controllers and the scheduler
             ends: The controllers have turned a Deployment into pods, which wait for a node.
+          - slug: control-depth
+            title: The control plane in depth
+            ends: You have tested each stage of a request, and know each option.
           - slug: control-exercises
             title: "Exercises: the control plane"
             ends: You have diagnosed and fixed two failures.

@@ -1,13 +1,13 @@
 /** Addresses for Services and the names of web sites: the plan's field `applications`. */
 
 import { z } from 'zod';
-import { link, patient } from '../observe/health/alert-kind.ts';
+import { link, patient, urgent } from '../observe/health/alert-kind.ts';
 import { formatRange, overlap, parseAddress, parseRange, parseSpan } from '../plan/addresses.ts';
 import { type Feature, type FeatureRule, variable } from '../plan/feature.ts';
 import { address, label, span } from '../plan/fields.ts';
 import { holders } from '../plan/holders.ts';
 import type { Draft, Rule } from '../plan/rule.ts';
-import { DOOR, siteNames, siteNamespaces } from '../plan/sites.ts';
+import { DOOR, siteNames, siteNamespaces, sitePairs } from '../plan/sites.ts';
 import { publicDomain } from './public-certificates.ts';
 
 const site = z.strictObject({
@@ -93,6 +93,8 @@ const namespacesApart: FeatureRule = ({ applications }, reservedBy) =>
     return [{ path, what, next: "name a namespace of the site's own" }];
   });
 
+const PAGE = link('Ingress and the Gateway API', 'living-with-it/applications-door');
+
 declare module '../plan/plan.ts' {
   interface FeatureSchemas {
     applications: typeof applications;
@@ -132,6 +134,12 @@ export const applicationsFeature: Feature = {
       plan => siteNamespaces(plan).join(' '),
       'sites',
     ),
+    variable(
+      'KFS_SITE_PAIRS',
+      'each site as `NAMESPACE/NAME`, a list',
+      plan => sitePairs(plan).join(' '),
+      'sites',
+    ),
   ],
   namespaces: [
     { names: /^metallb-system$/, owner: 'the cluster', permits: [] },
@@ -142,7 +150,12 @@ export const applicationsFeature: Feature = {
     sites: patient(
       "The sites' certificate expires soon, because nothing has switched to the next one.",
       'kubectl get cronjobs,pods --namespace=front-door',
-      link('Ingress and the Gateway API', 'living-with-it/applications-door'),
+      PAGE,
+    ),
+    websites: urgent(
+      "A site of the plan is gone, or doesn't respond. The message names the next action for each.",
+      'kubectl get httproutes,ingresses,pods --all-namespaces',
+      PAGE,
     ),
   },
 };

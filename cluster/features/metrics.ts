@@ -5,9 +5,7 @@ import { link, log, patient } from '../observe/health/alert-kind.ts';
 import { type Feature, variable } from '../plan/feature.ts';
 import { say } from '../plan/fields.ts';
 import type { Rule } from '../plan/rule.ts';
-
-/** The name of the site with the graphs, and of its namespace. */
-export const METRICS_SITE = 'metrics';
+import { METRICS_SITE } from '../plan/sites.ts';
 
 export const METRICS_DEFAULTS = { days: 30, gibibytes: 2 };
 
@@ -32,24 +30,25 @@ const metrics = z
     'Metrics and logs with history. Without this field, the steps of their chapter have nothing to do.',
   );
 
-const SITE_LINE = `\`- { name: ${METRICS_SITE}, namespace: ${METRICS_SITE} }\``;
-
-/** The collectors and the browser reach the servers only through the ingress controller. */
+/** The collectors and the browser reach the servers only through the ingress controller, at a site that comes with the field. */
 const metricsRule: Rule = ({ metrics, applications }) => {
+  if (!metrics || applications) return [];
+  const next = 'add `applications` to the plan, or run `kfs lab applications`';
+  return [{ path: ['metrics'], what: 'metrics and logs need the ingress controller', next }];
+};
+
+const siteApart: Rule = ({ metrics, applications, machines = [], api, domain }) => {
   if (!metrics) return [];
-  if (!applications) {
-    const next = `add \`applications\` as in the chapter Your applications, with the site ${SITE_LINE}`;
-    return [{ path: ['metrics'], what: 'metrics and logs need the ingress controller', next }];
-  }
-  const sites = applications.sites ?? [];
-  const index = sites.findIndex(site => site?.name === METRICS_SITE);
-  if (index < 0) {
-    const next = `add ${SITE_LINE} to \`applications.sites\``;
-    return [{ path: ['metrics'], what: 'metrics and logs need a site', next }];
-  }
-  if ((sites[index]?.namespace ?? METRICS_SITE) === METRICS_SITE) return [];
-  const what = `the site ${METRICS_SITE} has its route in the namespace ${METRICS_SITE}`;
-  return [{ path: ['applications', 'sites', index, 'namespace'], what, next: `write ${SITE_LINE}` }];
+  const what = `${METRICS_SITE} is the name of the site with the graphs`;
+  const paths = [
+    ...machines.map((one, at) => one?.name === METRICS_SITE && ['machines', at, 'name']),
+    api?.name === `${METRICS_SITE}.${domain}` && ['api', 'name'],
+    ...(applications?.sites ?? []).map(
+      ({ name, namespace = name } = {}, at) =>
+        name === METRICS_SITE && namespace !== name && ['applications', 'sites', at, 'name'],
+    ),
+  ];
+  return paths.flatMap(path => (path ? [{ path, what, next: 'choose another name' }] : []));
 };
 
 declare module '../plan/plan.ts' {
@@ -66,7 +65,7 @@ export const metricsFeature: Feature = {
     next: 'add `metrics` to the plan',
     lines: 'metrics:\n  days: 30\n',
   },
-  rules: [metricsRule],
+  rules: [metricsRule, siteApart],
   variables: [
     variable('KFS_METRICS_DAYS', 'how many days of metrics and logs are kept', plan =>
       String((plan.metrics ?? METRICS_DEFAULTS).days),

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { METRICS_SITE } from '../../cluster/features/metrics.ts';
+import { METRICS_SITE } from '../../cluster/plan/sites.ts';
 import type { StatePaths } from '../../runner/state.ts';
 import { atSite } from './visitor.ts';
 

@@ -21,7 +21,7 @@ import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts'
 import { UNDO } from './undo.ts';
 import { FORMER } from './upgrades.ts';
 
-const SITES = ['hello', 'news', 'metrics'].map(name => ({ name, namespace: name }));
+const SITES = ['hello', 'news'].map(name => ({ name, namespace: name }));
 
 /** A line of a restore's report, about a workload that isn't back although its claims were saved. */
 const NOT_BACK = /^(?!claim )\w+ +\S+ +NO (?!.*needs the claim).*/gm;

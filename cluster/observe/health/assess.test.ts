@@ -48,15 +48,18 @@ test('a lab machine without its cable is silent at once, and stays so until it a
   assert.equal(assess(seen).machines[1]!.state, 'silent');
 });
 
-test('a suspended Flux is one warning, and no fault', () => {
+test('a suspended Flux, and a site without a route, are one warning each, and no fault', () => {
   const seen = wellCluster();
   for (const { status } of seen.machines.values())
-    status.value!.push({ name: 'gitops', ok: true, text: 'suspended: Flux deploys nothing' });
+    status.value!.push(
+      { name: 'gitops', ok: true, text: 'suspended: Flux deploys nothing' },
+      { name: 'websites', ok: true, text: 'responding: front-door; not deployed yet: news' },
+    );
   const { verdict, warnings } = assess(seen);
   assert.equal(verdict, 'well');
   assert.deepEqual(
     warnings.map(({ text }) => text),
-    ['GitOps is suspended: Flux deploys nothing'],
+    ['GitOps is suspended: Flux deploys nothing', 'Sites not deployed yet: news'],
   );
 });
 

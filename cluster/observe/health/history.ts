@@ -1,6 +1,7 @@
 /** Links to the cluster's own site with graphs and logs. */
-import { METRICS_SITE } from '../../features/metrics.ts';
+
 import type { Plan } from '../../plan/plan.ts';
+import { METRICS_SITE } from '../../plan/sites.ts';
 import type { MachineHealth, SiteLink } from './model.ts';
 
 /** By the test of `kfs-status` that each page of the chapter adds. */

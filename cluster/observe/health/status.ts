@@ -31,6 +31,7 @@ export const OF_CLUSTER = [
   'pods',
   'quotas',
   'unsaved',
+  'websites',
 ];
 
 export const askStatus = async (machine: Machine, signal: AbortSignal): Promise<Status> =>

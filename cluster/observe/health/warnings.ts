@@ -17,7 +17,7 @@ export function warningsOf(seen: Seen, machines: MachineHealth[], parts: Part[],
     ...ofParts,
     ...machines.flatMap(warningOfNode),
     ...warningOfScaleOut(seen, machines),
-    ...warningOfFlux(machines),
+    ...warningsOfTests(machines),
     ...warningsOfWorkstation(seen),
   ];
 }
@@ -47,18 +47,21 @@ function warningOfScaleOut(seen: Seen, machines: MachineHealth[]): Finding[] {
   return [{ text, next: 'Run `kfs run --from scale-nodes --to scale-blocklist`.', cure: PAGES.address }];
 }
 
-/** A suspension is meant, so its test passes and sends no alert. But it's easy to forget. */
-function warningOfFlux(machines: MachineHealth[]): Finding[] {
-  const row = machines
-    .flatMap(({ state, status }) => (state === 'answers' && status?.rows) || [])
-    .find(({ name, text }) => name === 'gitops' && text.startsWith('suspended:'));
-  if (!row) return [];
+/** These are meant, so their tests pass and send no alert. But they're easy to forget. */
+function warningsOfTests(machines: MachineHealth[]): Finding[] {
+  const rows = machines.flatMap(({ state, status }) => (state === 'answers' && status?.rows) || []);
+  const said = (test: string, pattern: RegExp) =>
+    rows.flatMap(({ name, text }) => (name === test && text.match(pattern)?.[0]) || []).slice(0, 1);
   return [
-    {
-      text: `GitOps is ${row.text}`,
+    ...said('gitops', /^suspended:.*/).map(text => ({
+      text: `GitOps is ${text}`,
       next: 'On the workstation, run `gitops status`.',
       cure: PAGES.suspended,
-    },
+    })),
+    ...said('websites', /(not deployed yet|starting):.*/).map(text => ({
+      text: `Sites ${text}`,
+      ...cureOfTest('websites', ''),
+    })),
   ];
 }
 

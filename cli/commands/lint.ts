@@ -3,8 +3,8 @@
 import { join, relative, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { count } from '../../base/words.ts';
-import { FEATURES } from '../../cluster/features/all.ts';
 import { KNOWN_STEPS } from '../../cluster/known-steps.ts';
+import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
 import { VARIABLES } from '../../cluster/plan/variables.ts';
 import { type Finding, formatFinding } from '../../runner/book/finding.ts';
 import { loadRunbookPlan, runbookVariables } from '../../runner/runbook.ts';
@@ -46,7 +46,7 @@ async function lint({ book, paths, json, isRunbook }: Globals): Promise<void> {
   const known = { ids: KNOWN_STEPS, file: join(CHECKOUT, 'cluster/known-steps.ts') };
   const result = await lintBook(book, {
     variables: isRunbook ? runbookVariables(loadRunbookPlan(paths.plan)) : VARIABLES,
-    fields: isRunbook ? [] : FEATURES.map(({ field }) => field),
+    fields: isRunbook ? [] : Object.keys(CLUSTER_RULES.fields),
     known: resolve(book) === CHECKOUT ? known : undefined,
   });
   const findings = result.findings.map(finding => withPathFromHere(finding, book));

@@ -169,6 +169,24 @@ test('the shortest route goes on as far as a field of the plan needs, and no fur
   assert.deepEqual([cluster.refusals, open, stepsRun(cluster).filter(teaches)], [[], [], []]);
 });
 
+test("a plan without the lessons' sites runs nothing that needs them, and no lesson commits", async () => {
+  const ranUnder = async (plan: Plan) => {
+    const cluster = new Simulation(manifest, plan);
+    await cluster.run({ what: [] });
+    assert.deepEqual(cluster.refusals, []);
+    const uses = /^(apps-(hello|news)|lessons-only)|namespace=(hello|news|feeds)\b/m;
+    return stepsRun(cluster).filter(({ id, text }) => uses.test(`${id}\n${text}`));
+  };
+  assert.deepEqual(await ranUnder(everyField), []);
+  const applications = { ...plan.applications!, sites: [{ name: 'news', namespace: 'news' }] };
+  const ran = await ranUnder({
+    ...plan,
+    applications,
+    gitops: { ...everyField.gitops!, namespaces: ['feeds'] },
+  });
+  for (const id of ['apps-news', 'gitops-clone']) assert.ok(ran.includes(stepById(manifest, id)), id);
+});
+
 test('no required step of any chapter needs a lesson or a drill', async () => {
   const roles: Role[] = ['etcd', 'control', 'storage', 'node'];
   const machines = testPlan(roles, roles, roles).machines.map(each => ({ ...each, power: 'lab' as const }));

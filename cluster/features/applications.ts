@@ -110,6 +110,16 @@ export const applicationsFeature: Feature = {
     lines:
       'applications:\n  door: 192.168.1.200\n  addresses: 192.168.1.201-192.168.1.219\n  sites: [{ name: hello, namespace: hello }, { name: news, namespace: news }]\n',
   },
+  lessons: Object.fromEntries(
+    ['hello', 'news', 'feeds'].map(name => [
+      `applications.sites.${name}`,
+      {
+        cluster: `a cluster with the lessons' site ${name}`,
+        next: 'add it to `applications.sites`',
+        lines: `applications:\n  sites: [{ name: ${name}, namespace: ${name} }]\n`,
+      },
+    ]),
+  ),
   rules: [doorApart, rangeApart, namesApart, namespacesApart],
   variables: [
     variable(

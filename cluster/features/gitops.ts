@@ -80,8 +80,8 @@ export const gitops = z
       .describe('The branch to deploy.'),
     namespaces: z
       .array(label)
-      .min(1, say('Flux has no namespace to deploy to', 'list at least one, such as `[feeds]`'))
-      .describe('The only namespaces in which Flux may change objects.'),
+      .default([])
+      .describe('The only namespaces in which Flux may change objects. `kfs app add` adds one.'),
   })
   .optional()
   .describe(
@@ -132,8 +132,14 @@ export const gitopsFeature: Feature = {
   advice: {
     cluster: 'a cluster that deploys from Git',
     next: 'add `gitops` to the plan, or run `kfs lab gitops`',
-    lines:
-      'gitops:\n  repository: ssh://git@nas.example.org/srv/apps.git\n  hostKey: ssh-ed25519 AAAA…\n  namespaces: [feeds]\n',
+    lines: 'gitops:\n  repository: ssh://git@nas.example.org/srv/apps.git\n  hostKey: ssh-ed25519 AAAA…\n',
+  },
+  lessons: {
+    'gitops.namespaces.feeds': {
+      cluster: 'a cluster whose repository the lessons may commit to',
+      next: 'add `feeds` to `gitops.namespaces`',
+      lines: 'gitops:\n  namespaces: [feeds]\n',
+    },
   },
   rules: [needsApplications, namespacesApart],
   warnings: [homeOfRepository, plan => multicastName(plan.gitops?.repository, 'gitops', 'repository')],

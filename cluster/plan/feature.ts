@@ -12,6 +12,8 @@ export interface Feature {
   /** For a field at the top of the plan. The module also adds its type to `FeatureSchemas`. */
   schema?: z.ZodType;
   advice: FieldAdvice;
+  /** The lists' items that the chapter's lessons need, by their paths for `when`. */
+  lessons?: Record<string, FieldAdvice>;
   rules?: FeatureRule[];
   /** About a valid plan. */
   warnings?: ((plan: Plan) => Finding[])[];

@@ -15,7 +15,10 @@ import { contentsOf } from './variables.ts';
 export type ClusterRunner = Runner<Plan>;
 
 export const CLUSTER_RULES: PlanRules<Plan> = {
-  fields: Object.fromEntries(FEATURES.map(({ field, advice }) => [field, advice])),
+  fields: Object.assign(
+    {},
+    ...FEATURES.map(({ field, advice, lessons }) => ({ [field]: advice, ...lessons })),
+  ),
   load: paths => loadPlanIfAny(paths.plan),
   environment(plan, paths, subject, on) {
     const env = environmentFor(plan, paths, subject, { checkout: BOOK_FOLDER, on });

@@ -44,8 +44,45 @@ test("the lessons stop at the reader's commits, pushed or not, and at uncommitte
     assert.equal(await passesAfter(work), false, work);
 });
 
-test('each step that pushes to the repository asks first', () => {
-  const pushing = manifest.steps.filter(({ text }) => /\bgit push(?! --dry-run)/.test(text));
+/** Runs `gitops-repository` and its check twice, after these commands. Resolves with the origin's commits and files. */
+async function originAfter(commands: string): Promise<string> {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-repository-'));
+  const { text, check } = stepById(manifest, 'gitops-repository');
+  const script = `export KFS_HOME=$PWD KFS_STATE=$PWD KFS_PKI=$PWD KFS_DOMAIN=home.test KFS_VERSION_AGE=1
+    export KFS_GITOPS_REPOSITORY=$PWD/origin KFS_GITOPS_BRANCH=main PATH=$PWD:$PATH
+    program() { printf '#!/bin/sh\n%s\n' "$2" | install -D /dev/stdin "$1"; }
+    program mirror/age/1/amd64/age-keygen 'echo age1key'; program kubectl true
+    step() { bash -euo pipefail -c "$0" && bash -euo pipefail -c "$1"; }
+    commit() { echo mine > "$2/.sops.yaml"; git -C "$2" add .; git -C "$2" -c user.name=r -c user.email=r@example.org commit -m "$1"; }
+    { git init --bare --initial-branch=master origin; git clone origin other; ${commands}; } >&2
+    { step "$1" && step "$1"; } >&2 || echo refused
+    git -C origin log --all --format='%D: %s' --name-only; cat gitops/.sops.yaml || true`;
+  const env = { GIT_CONFIG_GLOBAL: '/dev/null' };
+  const { stdout } = await execa('bash', ['-ec', script, text, check!.text], { cwd: folder.path, env });
+  return stdout.replace(/\s+/g, ' ');
+}
+
+test("an empty repository gets one commit on the plan's branch, also after a push has failed", async () => {
+  const refusing = 'program origin/hooks/pre-receive false; step "$1" || rm origin/hooks/pre-receive';
+  for (const before of ['true', 'git clone origin gitops', refusing])
+    assert.match(
+      await originAfter(before),
+      /^main: Prepare for Flux .sops.yaml apps.README creation.*age1key/,
+    );
+});
+
+test('nothing is pushed to a repository with content, or in place of one that Flux has deployed', async () => {
+  const pushed = (branch: string) => `commit Mine other; git -C other push origin HEAD:${branch}`;
+  assert.equal(await originAfter(pushed('main')), 'main: Mine .sops.yaml mine');
+  assert.match(await originAfter(pushed('master')), /^refused HEAD -> master: Mine .sops.yaml mine$/);
+  assert.equal(await originAfter('git clone origin gitops; commit Mine gitops'), 'refused mine');
+  assert.equal(await originAfter("program kubectl 'echo main@sha1:00'"), 'refused');
+});
+
+test('each lesson that pushes to the repository asks first', () => {
+  const pushing = manifest.steps.filter(
+    ({ id, text }) => id !== 'gitops-repository' && /\bgit push(?! --dry-run)/.test(text),
+  );
   assert.ok(pushing.length > 0);
   for (const { id, text } of pushing) assert.match(text.split(/\bgit (?!clone)/)[0]!, /^lessons-only$/m, id);
 });

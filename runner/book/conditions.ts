@@ -15,10 +15,14 @@ export interface FieldAdvice {
 /** By the field's path. */
 export type Fields = Record<string, FieldAdvice>;
 
+/** In a list, a key stands for the item with that name. */
+const within = (outer: unknown, key: string): unknown =>
+  Array.isArray(outer) ? outer.find(item => (item?.name ?? item) === key) : Object(outer)[key];
+
 /** An empty list is as good as none. */
 export function isMet(condition: string, plan: Plan): boolean {
   if (condition === SEVERAL) return plan.machines.length > 1;
-  const value = condition.split('.').reduce<unknown>((outer, key) => Object(outer)[key], plan);
+  const value = condition.split('.').reduce<unknown>(within, plan);
   return Array.isArray(value) ? value.length > 0 : Boolean(value);
 }
 

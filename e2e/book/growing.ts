@@ -27,18 +27,14 @@ export async function whileWriting(state: string, tell: Tell, grow: () => Promis
     .split('\n')
     .filter(Boolean)
     .map(line => JSON.parse(line) as Write);
-  const journal = readJournal(statePaths(state));
-  try {
-    const events = Array.from(journal.events(), ({ event }) => event);
-    tell(
-      pausesIn(
-        writes,
-        events.filter(({ at }) => at >= begun),
-      ),
-    );
-  } finally {
-    journal.close();
-  }
+  using journal = readJournal(statePaths(state));
+  const events = Array.from(journal.events(), ({ event }) => event);
+  tell(
+    pausesIn(
+      writes,
+      events.filter(({ at }) => at >= begun),
+    ),
+  );
   return sumOf(grown, oneTest(writes.length > 0 && !writes.some(({ lost }) => lost)));
 }
 

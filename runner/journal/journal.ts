@@ -26,7 +26,7 @@ export interface Recorded {
   event: JournalEvent;
 }
 
-export interface JournalView {
+export interface JournalView extends Disposable {
   /** In the order in which they were appended; those after `since`. */
   events(since?: number): Iterable<Recorded>;
   /** What `keepText` kept. */
@@ -123,6 +123,7 @@ export function view(db: DatabaseSync, file: string, close: () => void): Journal
       return row && guarded(file, () => JSON.parse(row.body));
     },
     close,
+    [Symbol.dispose]: close,
   };
 }
 

@@ -7,7 +7,7 @@ import { assertNotEmptied, guarded, type JournalView, view } from './journal.ts'
 import { assertNotNewer, versionOf } from './schema.ts';
 import { isBusy, PATIENCE_MS } from './sqlite-error.ts';
 
-const EMPTY: JournalView = { events: () => [], text: () => undefined, close: () => {} };
+const EMPTY: JournalView = { events: () => [], text: () => undefined, close() {}, [Symbol.dispose]() {} };
 
 /** An empty view while there is no journal. Throws state-broken for a damaged or newer file. */
 export function readJournal(paths: StatePaths): JournalView {

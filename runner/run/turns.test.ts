@@ -7,7 +7,7 @@ import { type TestContext, test } from 'node:test';
 import type { SeriesOptions } from './runner.ts';
 import { type StepWords, testBook, type Words } from './testing/book.ts';
 import { testPlan } from './testing/plan.ts';
-import { openFixture, stateDir } from './testing/runner-fixture.ts';
+import { openFixture, said } from './testing/runner-fixture.ts';
 
 const WELL = 'test ! -e ../../sick-$KFS_MACHINE\n';
 const logs = (word: string, more = '', words: StepWords = {}): StepWords => ({
@@ -22,18 +22,13 @@ const RESTART = logs('restart', 'rm -f ../../sick-$KFS_MACHINE', { restarts: ['d
 async function cluster(t: TestContext, words: Words) {
   const book = testBook({ a: words });
   const manifest = { ...book, health: [{ services: ['db'], text: WELL, place: book.steps[0]!.place }] };
-  const fixture = await openFixture(t, {
-    manifest,
-    paths: stateDir(t),
-    plan: testPlan(['etcd'], ['etcd'], ['etcd']),
-  });
+  const fixture = await openFixture(t, { manifest, plan: testPlan(['etcd'], ['etcd'], ['etcd']) });
   const touch = (name: string) => writeFileSync(join(fixture.paths.root, name), '');
   touch('log');
   return {
     fixture,
     touch,
-    series: (mode: SeriesOptions['mode'] = 'run') =>
-      fixture.runner.series({ what: [] }, { by: 'test', mode }),
+    series: (mode: SeriesOptions['mode'] = 'run') => fixture.series({}, { mode }),
     /** What has run since the last call. */
     log() {
       const lines = readFileSync(join(fixture.paths.root, 'log'), 'utf8').split('\n').filter(Boolean);
@@ -73,10 +68,7 @@ test('a first installation runs side by side, although a machine is unhealthy', 
     'step:start': logs('start', meet, { restarts: ['db'], installs: true }),
   });
   touch('sick-n3');
-  assert.deepEqual(
-    (await series()).map(({ outcome }) => outcome),
-    ['done', 'done', 'done'],
-  );
+  assert.deepEqual(said(await series()), Array(3).fill('start done'));
 });
 
 test('no well machine restarts while another is unhealthy, and the unwell ones are repaired first', async t => {

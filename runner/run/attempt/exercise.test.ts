@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { testBook } from '../testing/book.ts';
 import { testPlan } from '../testing/plan.ts';
-import { openFixture, sideMachine, stateDir } from '../testing/runner-fixture.ts';
+import { openFixture } from '../testing/runner-fixture.ts';
 
 async function breakHall(t: TestContext, isWell: string, settleMs: number) {
   const name = 'hall';
@@ -26,11 +26,9 @@ async function breakHall(t: TestContext, isWell: string, settleMs: number) {
   const manifest = { ...book, exercises: [{ name, fault: 'dark', solution: 'light', ...words }] };
   const plan = testPlan([]);
   plan.machines[0]!.power = 'lab';
-  const paths = stateDir(t);
-  const machines = (host: string) => (host === 'workstation' ? null : sideMachine(paths, host));
-  const fixture = await openFixture(t, { manifest, plan, paths, machines });
+  const fixture = await openFixture(t, { manifest, plan });
   const { outcome, reason } = await fixture.run('dark', 'n1');
-  return { outcome, reason, broken: existsSync(join(paths.root, 'side/n1/off')) };
+  return { outcome, reason, broken: existsSync(join(fixture.paths.root, 'side/n1/off')) };
 }
 
 test('an exercise begins once its part has started', async t => {

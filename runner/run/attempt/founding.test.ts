@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { KfsError } from '../../../base/errors.ts';
+import type { Machine } from '../../machine/machine.ts';
 import { testBook } from '../testing/book.ts';
 import { testPlan } from '../testing/plan.ts';
-import { openFixture, sideMachine, stateDir } from '../testing/runner-fixture.ts';
+import { identified, openFixture, withFacts } from '../testing/runner-fixture.ts';
 
 const book = (more = '') =>
   testBook({
@@ -17,29 +17,13 @@ const book = (more = '') =>
 
 /** n1 has founded the cluster, and n2 is a member. A machine without an entry in `disks` is off. */
 async function cluster(t: TestContext) {
-  const paths = stateDir(t);
   const disks: Record<string, string | undefined> = { n1: 'first', n2: 'second' };
-  const machines = (name: string) => {
-    if (name === 'workstation') return null;
-    const machine = sideMachine(paths, name);
-    const ask = machine.facts.bind(machine);
-    const facts = async () => {
-      const machineId = disks[name];
-      if (!machineId) throw new KfsError('machine-unreachable', `${name} is off`);
-      return { ...(await ask()), machineId };
-    };
-    return Object.assign(machine, { facts });
-  };
-  const fixture = await openFixture(t, {
-    manifest: book(),
-    plan: testPlan(['etcd'], ['etcd']),
-    paths,
-    machines,
-  });
-  const results = await fixture.runner.series({ what: [] }, { by: 'test', mode: 'run' });
+  const adapt = (machine: Machine) => withFacts(machine, () => identified(disks[machine.name]));
+  const fixture = await openFixture(t, { manifest: book(), plan: testPlan(['etcd'], ['etcd']), adapt });
+  const results = await fixture.series();
   assert.deepEqual(new Set(results.map(({ outcome }) => outcome)), new Set(['done']));
   disks.n2 = undefined;
-  return { fixture, disks, data: join(paths.root, 'side', 'n1', 'data') };
+  return { fixture, disks, data: join(fixture.paths.root, 'side', 'n1', 'data') };
 }
 
 test('a replaced first machine founds nothing while a member is off, but may join or start over', async t => {

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileBook } from '../../book/compile.ts';
+import { CHECKOUT } from '../../state.ts';
 import { handsAction, secondsAway } from './hands-action.ts';
+
+const { steps } = await compileBook(CHECKOUT);
 
 test('the first comment names what a driver can do', () => {
   assert.equal(handsAction('# cut: pull the plug\n# and wait\n'), 'cut');
@@ -14,8 +17,7 @@ test('what is no such word is for a person only', () => {
   assert.equal(handsAction('# Pull the plug.\n# cut: too late\n'), undefined);
 });
 
-test('the lab can do every hands step of this book that is not left to a person', async () => {
-  const { steps } = await compileBook(new URL('../../..', import.meta.url).pathname);
+test('the lab can do every hands step of this book that is not left to a person', () => {
   const byHand = steps.filter(step => step.handsMs !== undefined && !step.notRun);
   assert.ok(byHand.length > 0);
   assert.deepEqual(
@@ -30,8 +32,7 @@ test('the comments say how long a fault lasts, also across lines', () => {
   assert.equal(secondsAway('# power-on: press the button\n'), undefined);
 });
 
-test('each fault of this book says how long it lasts', async () => {
-  const { steps } = await compileBook(new URL('../../..', import.meta.url).pathname);
+test('each fault of this book says how long it lasts', () => {
   const faults = steps.filter(step => step.handsMs !== undefined && step.drill);
   assert.deepEqual(
     faults.filter(step => secondsAway(step.text) === undefined).map(step => step.id),

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { KfsError } from '../../../base/errors.ts';
 import { testBook } from '../testing/book.ts';
 import { testPlan } from '../testing/plan.ts';
-import { openFixture } from '../testing/runner-fixture.ts';
+import { openFixture, said } from '../testing/runner-fixture.ts';
 
 const manifest = testBook({
   a: {
@@ -68,9 +68,6 @@ test('in a terminal, what an earlier runner left waiting for a person holds up n
   await fixture.event('run.hands');
   const next = await fixture.reopen();
   const results = await next.runner.series({ what: ['other'] }, { by: 'cli', mode: 'run' });
-  assert.deepEqual(
-    results.map(({ outcome }) => outcome),
-    ['done'],
-  );
+  assert.deepEqual(said(results), ['other done']);
   assert.equal(next.status('stick'), 'failed');
 });

@@ -2,9 +2,8 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { KfsError } from '../../../base/errors.ts';
 import type { Machine } from '../../machine/machine.ts';
-import { testBook } from '../testing/book.ts';
 import { testPlan } from '../testing/plan.ts';
-import { openFixture, type RunnerFixture, sideMachine, stateDir } from '../testing/runner-fixture.ts';
+import { openSteps, type RunnerFixture, withFacts } from '../testing/runner-fixture.ts';
 
 const INSTALL = { on: 'all', handsMs: 60_000, text: '# install: plug the stick in\n', check: 'true\n' };
 
@@ -18,35 +17,36 @@ interface Disk {
 
 /** A machine on which all checks hold, with the identity that the test gives it. */
 function machineOf(machine: Machine, disk: Disk): Machine {
-  const own = { facts: machine.facts.bind(machine), capture: machine.capture.bind(machine) };
-  return Object.assign(machine, {
-    facts: async (signal?: AbortSignal) => ({ ...(await own.facts(signal)), machineId: disk.id }),
-    capture: async (...asked: Parameters<Machine['capture']>) => {
-      if (!asked[0].startsWith('systemd-detect-virt')) return own.capture(...asked);
-      if (disk.virtual === undefined) throw new KfsError('machine-unreachable', 'n1 cannot be reached');
-      return { status: disk.virtual === 'none' ? 1 : 0, output: `${disk.virtual}\n`, timedOut: false };
+  const capture = machine.capture.bind(machine);
+  return Object.assign(
+    withFacts(machine, () => ({ machineId: disk.id })),
+    {
+      capture: async (...asked: Parameters<Machine['capture']>) => {
+        if (!asked[0].startsWith('systemd-detect-virt')) return capture(...asked);
+        if (disk.virtual === undefined) throw new KfsError('machine-unreachable', 'n1 cannot be reached');
+        return { status: disk.virtual === 'none' ? 1 : 0, output: `${disk.virtual}\n`, timedOut: false };
+      },
     },
-  });
+  );
 }
 
 async function openInstallation(t: TestContext, words: Partial<typeof INSTALL> = {}) {
-  const paths = stateDir(t);
   const disk: Disk = { id: 'old', virtual: 'none' };
-  const fixture = await openFixture(t, {
-    manifest: testBook({ a: { 'step:install': { ...INSTALL, ...words } } }),
-    paths,
-    plan: testPlan(['etcd']),
-    machines: name => (name === 'workstation' ? null : machineOf(sideMachine(paths, name), disk)),
-  });
+  const options = { plan: testPlan(['etcd']), adapt: (machine: Machine) => machineOf(machine, disk) };
+  const fixture = await openSteps(t, { 'step:install': { ...INSTALL, ...words } }, options);
   return { fixture, disk };
 }
 
-/** Asks for the installation, does by hand what `work` does meanwhile, and says that it is done. */
-async function install(fixture: RunnerFixture, work: () => void = () => {}) {
-  const begun = fixture.events.length;
+/** Asks for the installation, and resolves when the runner waits for a person. */
+async function ask(fixture: RunnerFixture) {
+  fixture.events.length = 0;
   const running = fixture.run('install', 'n1', { mode: 'force' });
-  const isNew = (event: (typeof fixture.events)[number]) => fixture.events.indexOf(event) >= begun;
-  const { run } = await fixture.event('run.hands', event => event.state === 'waiting' && isNew(event));
+  return { running, run: (await fixture.event('run.hands')).run };
+}
+
+/** Does by hand what `work` does meanwhile, and says that the installation is done. */
+async function install(fixture: RunnerFixture, work: () => unknown = () => {}) {
+  const { running, run } = await ask(fixture);
   work();
   fixture.runner.handsDone(run);
   return running;
@@ -76,33 +76,21 @@ test('a first installation and a second one are done', async t => {
   assert.equal(second.outcome, 'done', second.reason);
 });
 
-test('an installation during which the runner was killed is done', async t => {
-  const { fixture, disk } = await openInstallation(t);
-  await install(fixture);
-  const begun = fixture.events.length;
-  const running = fixture.run('install', 'n1', { mode: 'force' });
-  const { run } = await fixture.event('run.hands', event => fixture.events.indexOf(event) >= begun);
-  disk.id = 'new';
-  const next = await fixture.reopen();
-  await running;
-  await next.runner.resume();
-  next.runner.handsDone(run);
-  const finished = await next.event('run.finished', event => event.run === run);
-  assert.equal(finished.outcome, 'done', finished.reason);
-});
-
-test('the machine that it was is known as that when the runner was killed meanwhile', async t => {
-  const { fixture } = await openInstallation(t);
-  await install(fixture);
-  const begun = fixture.events.length;
-  const running = fixture.run('install', 'n1', { mode: 'force' });
-  const { run } = await fixture.event('run.hands', event => fixture.events.indexOf(event) >= begun);
-  const next = await fixture.reopen();
-  await running;
-  await next.runner.resume();
-  next.runner.handsDone(run);
-  assert.equal((await next.event('run.finished')).outcome, 'check-failed');
-});
+for (const [title, id, outcome] of [
+  ['an installation during which the runner was killed is done', 'new', 'done'],
+  ['the machine that it was is known as that when the runner was killed meanwhile', 'old', 'check-failed'],
+] as const)
+  test(title, async t => {
+    const { fixture, disk } = await openInstallation(t);
+    await install(fixture);
+    const { running, run } = await ask(fixture);
+    disk.id = id;
+    const next = await fixture.reopen();
+    await running;
+    await next.runner.resume();
+    next.runner.handsDone(run);
+    assert.partialDeepStrictEqual(await next.event('run.finished'), { run, outcome });
+  });
 
 test('a machine that was installed before anybody asked for it is done, although a re-check has seen it', async t => {
   const { fixture, disk } = await openInstallation(t);
@@ -118,7 +106,7 @@ test('a machine that was not ready in time is done when it is asked again', asyn
   const late = await install(fixture);
   assert.equal(late.outcome, 'check-failed');
   disk.id = 'old';
-  fixture.runner.setManifest(testBook({ a: { 'step:install': INSTALL } }));
+  fixture.rewrite({ 'step:install': INSTALL });
   const result = await install(fixture);
   assert.equal(result.outcome, 'done', result.reason);
 });

@@ -1,19 +1,18 @@
 import assert from 'node:assert/strict';
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { RunEvent } from '../../events.ts';
 import { readCells } from '../engine.ts';
-import { testBook } from '../testing/book.ts';
+import { MAKE, testBook } from '../testing/book.ts';
 import { TEST_RULES, testPlan } from '../testing/plan.ts';
-import { linesOf, openFixture, outputOf } from '../testing/runner-fixture.ts';
+import { linesOf, openFixture, openSteps, outputOf, said } from '../testing/runner-fixture.ts';
 
-const MAKE = { text: 'echo made >>made\n', check: 'test -e made\n' };
 const types = (events: RunEvent[]) =>
   events.filter(({ type }) => type !== 'run.output').map(({ type }) => type);
 
 test('a step whose check does not hold is run, checked and recorded, in this order', async t => {
-  const fixture = await openFixture(t, { manifest: testBook({ a: { 'step:make': MAKE } }) });
+  const fixture = await openSteps(t, { 'step:make': MAKE });
   const result = await fixture.run('make');
   assert.equal(result.outcome, 'done');
   assert.deepEqual(linesOf(fixture, 'made'), ['made']);
@@ -23,7 +22,7 @@ test('a step whose check does not hold is run, checked and recorded, in this ord
 });
 
 test('a step whose check holds already is proven, and not run; force runs it', async t => {
-  const fixture = await openFixture(t, { manifest: testBook({ a: { 'step:make': MAKE } }) });
+  const fixture = await openSteps(t, { 'step:make': MAKE });
   await fixture.run('make');
   assert.equal((await fixture.run('make')).outcome, 'proven');
   assert.deepEqual(linesOf(fixture, 'made'), ['made']);
@@ -32,9 +31,9 @@ test('a step whose check holds already is proven, and not run; force runs it', a
 });
 
 test('a step that is stale is run although its check holds', async t => {
-  const fixture = await openFixture(t, { manifest: testBook({ a: { 'step:make': MAKE } }) });
+  const fixture = await openSteps(t, { 'step:make': MAKE });
   await fixture.run('make');
-  fixture.runner.setManifest(testBook({ a: { 'step:make': { ...MAKE, text: 'echo other >>made\n' } } }));
+  fixture.rewrite({ 'step:make': { ...MAKE, text: 'echo other >>made\n' } });
   assert.equal(fixture.status('make'), 'stale');
   assert.match(fixture.runner.cell('make', 'workstation')?.reason ?? '', /its text changed/);
   assert.equal((await fixture.run('make')).outcome, 'done');
@@ -42,7 +41,7 @@ test('a step that is stale is run although its check holds', async t => {
 });
 
 test('a changed text can be accepted without running it, and only when it is stale', async t => {
-  const fixture = await openFixture(t, { manifest: testBook({ a: { 'step:make': MAKE } }) });
+  const fixture = await openSteps(t, { 'step:make': MAKE });
   await fixture.run('make');
   const changed = testBook({ a: { 'step:make': { ...MAKE, text: 'echo other >>made\n' } } });
   const { digest } = changed.steps[0]!;
@@ -57,19 +56,16 @@ test('a changed text can be accepted without running it, and only when it is sta
 });
 
 test('an unknown step, another digest and a subject that the step is not for are refused, and leave no trace', async t => {
-  const fixture = await openFixture(t, { manifest: testBook({ a: { 'step:make': MAKE } }) });
+  const fixture = await openSteps(t, { 'step:make': MAKE });
   const refused = await Promise.all([
     fixture.run('nothing'),
     fixture.run('make', 'workstation', { digest: 'older' }),
     fixture.run('make', 'n1'),
   ]);
+  assert.ok(refused.every(({ outcome }) => outcome === 'refused'));
   assert.deepEqual(
-    refused.map(({ outcome, code }) => [outcome, code]),
-    [
-      ['refused', 'step-unknown'],
-      ['refused', 'step-changed'],
-      ['refused', 'refused'],
-    ],
+    refused.map(({ code }) => code),
+    ['step-unknown', 'step-changed', 'refused'],
   );
   assert.deepEqual(fixture.events, []);
 });
@@ -90,8 +86,8 @@ test('a step above that is not proven is named, and nothing is run', async t => 
 });
 
 test('an exit status other than 0 is a failure that tells the status and the last line', async t => {
-  const fixture = await openFixture(t, {
-    manifest: testBook({ a: { 'step:fail': { text: 'echo "no such luck"\nexit 7\n', check: 'false\n' } } }),
+  const fixture = await openSteps(t, {
+    'step:fail': { text: 'echo "no such luck"\nexit 7\n', check: 'false\n' },
   });
   const result = await fixture.run('fail');
   assert.equal(result.outcome, 'failed');
@@ -115,9 +111,7 @@ test('of a step or a check that fails in silence, the reason tells the line and 
 });
 
 test('a step that ends well and whose check does not hold has not done what it is for', async t => {
-  const fixture = await openFixture(t, {
-    manifest: testBook({ a: { 'step:idle': { check: 'echo "nothing there"\nfalse\n' } } }),
-  });
+  const fixture = await openSteps(t, { 'step:idle': { check: 'echo "nothing there"\nfalse\n' } });
   const result = await fixture.run('idle');
   assert.equal(result.outcome, 'check-failed');
   assert.match(result.reason, /nothing there/);
@@ -125,26 +119,16 @@ test('a step that ends well and whose check does not hold has not done what it i
 
 test('the check after is tried until it holds or settle has passed; the one before once', async t => {
   const check = 'echo look >>looks\ntest "$(wc -l <looks)" -ge 4\n';
-  const fixture = await openFixture(t, {
-    manifest: testBook({ a: { 'step:late': { check, settleMs: 20_000 } } }),
-  });
+  const fixture = await openSteps(t, { 'step:late': { check, settleMs: 20_000 } });
   assert.equal((await fixture.run('late')).outcome, 'done');
   assert.equal(linesOf(fixture, 'looks').length, 4);
-  const checked = fixture.events.filter(({ type }) => type === 'run.checked');
-  assert.deepEqual(
-    checked.map(event => event.type === 'run.checked' && [event.phase, event.holds]),
-    [
-      ['before', false],
-      ['after', true],
-    ],
-  );
+  const checked = fixture.all('run.checked').map(({ phase, holds }) => `${phase} ${holds}`);
+  assert.deepEqual(checked, ['before false', 'after true']);
 });
 
 test('between two looks passes as much time as the first has taken, so that what is waited for gets on', async t => {
   const check = 'date +%s%3N >>looks\nsleep 0.6\ndate +%s%3N >>looks\ntest "$(wc -l <looks)" -ge 6\n';
-  const fixture = await openFixture(t, {
-    manifest: testBook({ a: { 'step:slow': { check, settleMs: 20_000 } } }),
-  });
+  const fixture = await openSteps(t, { 'step:slow': { check, settleMs: 20_000 } });
   assert.equal((await fixture.run('slow')).outcome, 'done');
   const at = linesOf(fixture, 'looks').map(Number);
   assert.equal(at.length, 6);
@@ -156,9 +140,7 @@ test('a clock that is set ahead, or a laptop that slept, does not end the patien
   let ahead = 0;
   t.mock.method(Date, 'now', () => real() + ahead);
   const check = 'echo look >>looks\ntest "$(wc -l <looks)" -ge 4\n';
-  const fixture = await openFixture(t, {
-    manifest: testBook({ a: { 'step:late': { check, settleMs: 20_000 } } }),
-  });
+  const fixture = await openSteps(t, { 'step:late': { check, settleMs: 20_000 } });
   const run = fixture.run('late');
   await fixture.event('run.exited');
   const clock = setInterval(() => {
@@ -169,29 +151,16 @@ test('a clock that is set ahead, or a laptop that slept, does not end the patien
 });
 
 test('settle ends: a check that never holds is said to have failed', async t => {
-  const fixture = await openFixture(t, {
-    manifest: testBook({ a: { 'step:never': { check: 'false\n', settleMs: 400 } } }),
-  });
+  const fixture = await openSteps(t, { 'step:never': { check: 'false\n', settleMs: 400 } });
   assert.equal((await fixture.run('never')).outcome, 'check-failed');
 });
 
 test('an event is looked at afterwards only, runs when asked, and once a digest in a series', async t => {
-  const fixture = await openFixture(t, { manifest: testBook({ a: { 'event:boom': MAKE } }) });
-  const series = (what: string[] = []) => fixture.runner.series({ what }, { by: 'test', mode: 'run' });
-  assert.deepEqual(
-    (await series()).map(({ outcome }) => outcome),
-    ['done'],
-  );
-  assert.deepEqual(
-    (await series()).map(({ outcome }) => outcome),
-    ['proven'],
-  );
+  const fixture = await openSteps(t, { 'event:boom': MAKE });
+  assert.deepEqual(said(await fixture.series()), ['boom done']);
+  assert.deepEqual(said(await fixture.series()), ['boom proven']);
   assert.equal(linesOf(fixture, 'made').length, 1);
-  assert.deepEqual(
-    (await series(['boom'])).map(({ outcome }) => outcome),
-    ['done'],
-    'asked for by name',
-  );
+  assert.deepEqual(said(await fixture.series({ what: ['boom'] })), ['boom done'], 'asked for by name');
   assert.equal((await fixture.run('boom')).outcome, 'done');
   assert.equal(linesOf(fixture, 'made').length, 3);
   const phases = fixture.events.flatMap(event => (event.type === 'run.checked' ? [event.phase] : []));
@@ -199,9 +168,7 @@ test('an event is looked at afterwards only, runs when asked, and once a digest 
 });
 
 test('a show runs whenever asked', async t => {
-  const fixture = await openFixture(t, {
-    manifest: testBook({ a: { 'show:it': { text: 'echo shown >>made\necho hello\n' } } }),
-  });
+  const fixture = await openSteps(t, { 'show:it': { text: 'echo shown >>made\necho hello\n' } });
   await fixture.run('it');
   const { run, outcome } = await fixture.run('it');
   assert.equal(outcome, 'done');
@@ -211,23 +178,21 @@ test('a show runs whenever asked', async t => {
 });
 
 test('a gate is its own check; what it prints is kept, and nothing that follows runs while it does not hold', async t => {
-  const manifest = testBook({
-    a: { 'gate:ready': { text: 'echo looking\ntest -e ready\n' }, 'step:make': MAKE },
+  const fixture = await openSteps(t, {
+    'gate:ready': { text: 'echo looking\ntest -e ready\n' },
+    'step:make': MAKE,
   });
-  const fixture = await openFixture(t, { manifest });
   const closed = await fixture.run('ready');
   assert.equal(closed.outcome, 'failed');
   assert.equal(outputOf(fixture, closed.run), 'looking\r\nline 2: test -e ready\r\n');
   assert.equal((await fixture.run('make')).code, 'needs-unproven');
-  writeFileSync(join(fixture.paths.work, 'ready'), '');
+  fixture.touch('ready');
   assert.equal((await fixture.run('ready')).outcome, 'done');
   assert.equal((await fixture.run('make')).outcome, 'done');
 });
 
 test('a re-check only looks: it finds drift, and mends it when it holds again', async t => {
-  const fixture = await openFixture(t, {
-    manifest: testBook({ a: { 'step:make': { text: 'touch made\n', check: 'test -e made\n' } } }),
-  });
+  const fixture = await openSteps(t, { 'step:make': { text: 'touch made\n', check: 'test -e made\n' } });
   const check = () => fixture.run('make', 'workstation', { mode: 'check' });
   await fixture.run('make');
   assert.equal((await check()).outcome, 'proven');
@@ -240,8 +205,7 @@ test('a re-check only looks: it finds drift, and mends it when it holds again', 
 
 test('a step that destroys needs the name typed, unless it need not run', async t => {
   const wipe = { ...MAKE, destroys: 'the disk', on: 'first' };
-  const manifest = testBook({ a: { 'step:wipe': wipe } });
-  const fixture = await openFixture(t, { manifest, plan: testPlan(['etcd']) });
+  const fixture = await openSteps(t, { 'step:wipe': wipe }, { plan: testPlan(['etcd']) });
   for (const confirm of [undefined, 'n2', 'N1']) {
     const { outcome, code } = await fixture.run('wipe', 'n1', confirm === undefined ? {} : { confirm });
     assert.deepEqual([outcome, code], ['refused', 'confirmation-missing']);
@@ -249,7 +213,7 @@ test('a step that destroys needs the name typed, unless it need not run', async 
   assert.ok(!existsSync(join(fixture.paths.root, 'side', 'n1', 'made')));
   assert.equal((await fixture.run('wipe', 'n1', { confirm: 'n1' })).outcome, 'done');
   assert.equal((await fixture.run('wipe', 'n1')).outcome, 'proven');
-  fixture.runner.setManifest(testBook({ a: { 'step:wipe': { ...wipe, text: 'echo other >>made\n' } } }));
+  fixture.rewrite({ 'step:wipe': { ...wipe, text: 'echo other >>made\n' } });
   const { reason } = await fixture.run('wipe', 'n1');
   assert.match(reason, /type n1 to confirm, or accept the step .*kfs accept wipe.*its text changed/);
 });

@@ -1,21 +1,17 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { test } from 'node:test';
 import type { RunEvent } from '../../events.ts';
 import { rawFile } from '../../journal/transcript.ts';
 import { localMachine } from '../../machine/local.ts';
-import { testBook } from '../testing/book.ts';
-import { linesOf, openFixture, outputOf, type RunnerFixture } from '../testing/runner-fixture.ts';
-
-const MAKE = { text: 'echo made >>made\n', check: 'test -e made\n' };
+import { isAlive } from '../../machine/testing/processes.ts';
+import { MAKE, testBook } from '../testing/book.ts';
+import { linesOf, openFixture, openSteps, outputOf } from '../testing/runner-fixture.ts';
 
 test('a step that takes too long is ended by its host and said to have timed out', async t => {
-  const fixture = await openFixture(t, {
-    manifest: testBook({
-      a: { 'step:slow': { text: 'echo begun\nsleep 60\n', check: 'false\n', timeoutMs: 700 } },
-    }),
+  const fixture = await openSteps(t, {
+    'step:slow': { text: 'echo begun\nsleep 60\n', check: 'false\n', timeoutMs: 700 },
   });
   const result = await fixture.run('slow');
   assert.equal(result.outcome, 'timeout');
@@ -40,9 +36,7 @@ test('what got no input says so, whether its check fails or its time is over', a
 });
 
 test('a check takes as long as it takes, whatever the clock is set to meanwhile', async t => {
-  const fixture = await openFixture(t, {
-    manifest: testBook({ a: { 'step:it': { check: 'sleep 0.5\n' } } }),
-  });
+  const fixture = await openSteps(t, { 'step:it': { check: 'sleep 0.5\n' } });
   t.mock.timers.enable({ apis: ['Date'], now: Date.now() });
   const running = fixture.run('it', 'workstation', { mode: 'check' });
   await fixture.event('run.started');
@@ -54,26 +48,18 @@ test('a check takes as long as it takes, whatever the clock is set to meanwhile'
 
 test('Stop ends a running step, also one that has left its session, and is recorded', async t => {
   const text = 'setsid sleep 300 &\necho $! >child\necho begun\nsleep 300\n';
-  const fixture = await openFixture(t, {
-    manifest: testBook({ a: { 'step:slow': { text, check: 'false\n' } } }),
-  });
+  const fixture = await openSteps(t, { 'step:slow': { text, check: 'false\n' } });
   const running = fixture.run('slow');
   const { run } = await fixture.event('run.output');
   await fixture.runner.stop(run, false);
   assert.equal((await running).outcome, 'stopped');
   const child = Number(linesOf(fixture, 'child')[0]);
-  assert.ok(isGone(child));
+  assert.ok(!isAlive(child));
   await assert.rejects(fixture.runner.stop(run, false), { code: 'refused' });
 });
 
-/** Ended, whether or not its new parent has taken notice. */
-const isGone = (pid: number): boolean =>
-  !existsSync(`/proc/${pid}/stat`) || / Z /.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));
-
 test('Stop during the check after ends the waiting', async t => {
-  const fixture = await openFixture(t, {
-    manifest: testBook({ a: { 'step:wait': { check: 'false\n', settleMs: 60_000 } } }),
-  });
+  const fixture = await openSteps(t, { 'step:wait': { check: 'false\n', settleMs: 60_000 } });
   const running = fixture.run('wait');
   const { run } = await fixture.event('run.exited');
   await fixture.runner.stop(run, false);
@@ -82,7 +68,7 @@ test('Stop during the check after ends the waiting', async t => {
 
 test('what is typed reaches the program, and so does the size of the window', async t => {
   const text = 'stty size\nread -r line\nstty size\necho "got $line"\n';
-  const fixture = await openFixture(t, { manifest: testBook({ a: { 'show:ask': { text } } }) });
+  const fixture = await openSteps(t, { 'show:ask': { text } });
   const running = fixture.run('ask', 'workstation', { size: { columns: 91, rows: 23 } });
   const { run } = await fixture.event('run.output');
   await fixture.runner.resize(run, { columns: 77, rows: 11 });
@@ -93,7 +79,7 @@ test('what is typed reaches the program, and so does the size of the window', as
 
 test('the transcript has every byte, and length and digest are recorded with it', async t => {
   const text = `printf '\\xff\\xfe\\0raw'\nhead -c 300000 /dev/zero | tr '\\0' x\nprintf 'no newline'\n`;
-  const fixture = await openFixture(t, { manifest: testBook({ a: { 'show:bytes': { text } } }) });
+  const fixture = await openSteps(t, { 'show:bytes': { text } });
   const { run } = await fixture.run('bytes');
   const expected = Buffer.concat([
     Buffer.from([255, 254, 0]),
@@ -110,21 +96,15 @@ test('the transcript has every byte, and length and digest are recorded with it'
 });
 
 test('the spool on the host is gone once the run is recorded here', async t => {
-  const fixture = await openFixture(t, { manifest: testBook({ a: { 'step:make': MAKE } }) });
+  const fixture = await openSteps(t, { 'step:make': MAKE });
   await fixture.run('make');
   await fixture.runner.close();
-  assert.deepEqual(await sideJobs(fixture), []);
+  const machine = localMachine('workstation', { spool: fixture.paths.jobs, workdir: fixture.paths.work });
+  assert.deepEqual(await machine.jobs().finally(() => machine.close()), []);
 });
 
-const sideJobs = async (fixture: RunnerFixture) => {
-  const machine = localMachine('workstation', { spool: fixture.paths.jobs, workdir: fixture.paths.work });
-  return machine.jobs().finally(() => machine.close());
-};
-
 test('a subscriber that never answers holds up neither the recording nor the run', async t => {
-  const fixture = await openFixture(t, {
-    manifest: testBook({ a: { 'show:loud': { text: 'seq 200000\n' } } }),
-  });
+  const fixture = await openSteps(t, { 'show:loud': { text: 'seq 200000\n' } });
   const seen: RunEvent[] = [];
   fixture.runner.subscribe(event => {
     seen.push(event);
@@ -137,7 +117,7 @@ test('a subscriber that never answers holds up neither the recording nor the run
 });
 
 test('a subscriber that throws ends no run', async t => {
-  const fixture = await openFixture(t, { manifest: testBook({ a: { 'show:it': {} } }) });
+  const fixture = await openSteps(t, { 'show:it': {} });
   const warned = new Promise(resolve => process.once('warning', resolve));
   fixture.runner.subscribe(() => {
     throw new Error('a broken subscriber');
@@ -148,8 +128,7 @@ test('a subscriber that throws ends no run', async t => {
 
 test('a full disk in the middle of a step: it goes on, the runner says so, and the end is collected later', async t => {
   const text = 'echo begun\nuntil test -e go; do sleep 0.05; done\nseq 100000\n';
-  const manifest = testBook({ a: { 'show:loud': { text }, 'show:other': {} } });
-  const first = await openFixture(t, { manifest });
+  const first = await openSteps(t, { 'show:loud': { text }, 'show:other': {} });
   const running = first.run('loud');
   const { run } = await first.event('run.output');
   await first.runner.close();
@@ -165,7 +144,7 @@ test('a full disk in the middle of a step: it goes on, the runner says so, and t
   assert.match(next.reason, /the disk has no space left for .*: free some space/);
   rmSync(raw);
   renameSync(`${raw}.aside`, raw);
-  writeFileSync(join(fixture.paths.work, 'go'), '');
+  fixture.touch('go');
   assert.equal((await fixture.run('loud')).outcome, 'done');
   assert.match(outputOf(fixture, run), /^begun\r\n1\r\n[\s\S]*\r\n100000\r\n$/);
 });

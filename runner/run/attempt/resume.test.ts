@@ -1,40 +1,35 @@
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
+import { execa } from 'execa';
 import { withLink } from '../../journal/link.ts';
 import { sshMachine } from '../../machine/ssh.ts';
 import { cannotRunSshd, eventually, TestSshd } from '../../machine/testing/sshd.ts';
-import { testBook } from '../testing/book.ts';
+import { CHECK, testBook } from '../testing/book.ts';
 import { testPlan } from '../testing/plan.ts';
-import { openFixture, outputOf, type RunnerFixture } from '../testing/runner-fixture.ts';
+import { openFixture, openSteps, outputOf, type RunnerFixture, said } from '../testing/runner-fixture.ts';
 
 const LONG = {
   text: 'echo begun\nuntil test -e go; do sleep 0.05; done\necho ended\n',
   check: 'test -e go\n',
 };
-const go = (fixture: RunnerFixture) => writeFileSync(join(fixture.paths.work, 'go'), '');
 
 /** Runs a step until its first output, then closes the runner under it and opens another one. */
-async function abandoned(
-  fixture: RunnerFixture,
-  step: string,
-): Promise<{ next: RunnerFixture; run: string }> {
-  const running = fixture.run(step);
+async function abandoned(fixture: RunnerFixture, more?: Parameters<RunnerFixture['reopen']>[0]) {
+  const running = fixture.run('long');
   const { run } = await fixture.event('run.output');
-  const next = await fixture.reopen();
+  const next = await fixture.reopen(more);
   assert.equal((await running).outcome, 'lost');
   return { next, run };
 }
 
 test('a step goes on when its runner ends; the next one streams from the last byte and records the end', async t => {
-  const fixture = await openFixture(t, { manifest: testBook({ a: { 'step:long': LONG } }) });
-  const { next, run } = await abandoned(fixture, 'long');
+  const fixture = await openSteps(t, { 'step:long': LONG });
+  const { next, run } = await abandoned(fixture);
   assert.equal(next.status('long'), 'running');
   await next.runner.resume();
-  go(next);
+  next.touch('go');
   const finished = await next.event('run.finished');
   assert.deepEqual([finished.run, finished.outcome], [run, 'done']);
   assert.equal(outputOf(next, run), 'begun\r\nended\r\n');
@@ -44,9 +39,9 @@ test('a step goes on when its runner ends; the next one streams from the last by
 
 test('it has ended meanwhile, and failed: that is what is recorded', async t => {
   const text = 'echo begun\nuntil test -e go; do sleep 0.05; done\nexit 4\n';
-  const fixture = await openFixture(t, { manifest: testBook({ a: { 'step:long': { ...LONG, text } } }) });
-  const { next, run } = await abandoned(fixture, 'long');
-  go(next);
+  const fixture = await openSteps(t, { 'step:long': { ...LONG, text } });
+  const { next, run } = await abandoned(fixture);
+  next.touch('go');
   const result = await next.run('long');
   assert.deepEqual(
     [result.run, result.outcome],
@@ -56,92 +51,69 @@ test('it has ended meanwhile, and failed: that is what is recorded', async t => 
 });
 
 test('the check of the text that was started decides, whatever the book says by then', async t => {
-  const fixture = await openFixture(t, { manifest: testBook({ a: { 'step:long': LONG } }) });
-  const running = fixture.run('long');
-  await fixture.event('run.output');
+  const fixture = await openSteps(t, { 'step:long': LONG });
   const manifest = testBook({ a: { 'step:long': { text: 'other\n', check: 'false\n' } } });
-  const next = await fixture.reopen({ manifest });
-  await running;
+  const { next } = await abandoned(fixture, { manifest });
   await next.runner.resume();
-  go(next);
+  next.touch('go');
   assert.equal((await next.event('run.finished')).outcome, 'done');
   assert.equal(next.status('long'), 'stale');
 });
 
 test('while an earlier step still runs there, another one is refused', async t => {
   const manifest = testBook({ a: { 'step:long': LONG }, b: { 'show:other': {} } });
-  const { next } = await abandoned(await openFixture(t, { manifest }), 'long');
+  const { next } = await abandoned(await openFixture(t, { manifest }));
   const refused = await next.run('other');
   assert.deepEqual([refused.outcome, refused.code], ['refused', 'machine-locked']);
-  go(next);
+  next.touch('go');
   await next.event('run.finished', ({ outcome }) => outcome === 'done');
   assert.equal((await next.run('other')).outcome, 'done');
 });
 
 test('a series that meets a step of an earlier runner waits for its end', async t => {
-  const manifest = testBook({ a: { 'step:long': LONG, 'show:after': {} } });
-  const { next } = await abandoned(await openFixture(t, { manifest }), 'long');
-  setTimeout(() => go(next), 300);
-  const results = await next.runner.series({ what: [] }, { by: 'test', mode: 'run' });
-  assert.deepEqual(
-    results.map(({ outcome }) => outcome),
-    ['done', 'done'],
-  );
+  const { next } = await abandoned(await openSteps(t, { 'step:long': LONG, 'show:after': {} }));
+  setTimeout(() => next.touch('go'), 300);
+  const results = await next.series();
+  assert.deepEqual(said(results), ['long done', 'after done']);
 });
 
 test('a series waits for a step of an earlier runner although it begins with another one', async t => {
-  const manifest = testBook({ a: { 'show:before': {}, 'step:long': LONG } });
-  const { next } = await abandoned(await openFixture(t, { manifest }), 'long');
-  setTimeout(() => go(next), 300);
-  const results = await next.runner.series({ what: [] }, { by: 'test', mode: 'run' });
-  assert.deepEqual(
-    results.map(({ step, outcome }) => [step, outcome]),
-    [
-      ['before', 'done'],
-      ['long', 'proven'],
-    ],
-  );
+  const { next } = await abandoned(await openSteps(t, { 'show:before': {}, 'step:long': LONG }));
+  setTimeout(() => next.touch('go'), 300);
+  const results = await next.series();
+  assert.deepEqual(said(results), ['before done', 'long proven']);
 });
 
 test('a person is still waited for after a restart', async t => {
-  const manifest = testBook({ a: { 'step:plug': { handsMs: 60_000, check: 'test -e go\n' } } });
-  const fixture = await openFixture(t, { manifest });
+  const fixture = await openSteps(t, { 'step:plug': { handsMs: 60_000, check: 'test -e go\n' } });
   const running = fixture.run('plug');
   const { run } = await fixture.event('run.hands');
   const next = await fixture.reopen();
   await running;
   await next.runner.resume();
   assert.equal(next.status('plug'), 'hands');
-  go(next);
+  next.touch('go');
   next.runner.handsDone(run);
   assert.equal((await next.event('run.finished')).outcome, 'done');
 });
 
 test('a run that is not followed any more cannot be typed at', async t => {
-  const { next, run } = await abandoned(
-    await openFixture(t, { manifest: testBook({ a: { 'step:long': LONG } }) }),
-    'long',
-  );
+  const { next, run } = await abandoned(await openSteps(t, { 'step:long': LONG }));
   await assert.rejects(next.runner.input(run, Buffer.from('x')), { code: 'refused' });
-  go(next);
+  next.touch('go');
   await next.run('long');
 });
 
 const skip = cannotRunSshd();
 
-async function overSsh(
-  t: Parameters<typeof openFixture>[0],
-  patienceMs: number,
-  text: string,
-  check: string,
-) {
+async function overSsh(t: TestContext, patienceMs: number, text = 'true\n') {
   const sshd = await TestSshd.start();
   t.after(() => sshd.stop());
   const machines = (name: string) => (name === 'workstation' ? null : sshMachine(sshd));
-  const manifest = testBook({ a: { 'step:far': { on: 'first', text, check } } });
   const plan = testPlan(['etcd']);
   plan.machines[0]!.name = sshd.name;
-  const fixture = await openFixture(t, { manifest, plan, machines, patienceMs });
+  const words = { 'step:far': { on: 'first', text, ...CHECK } };
+  const fixture = await openSteps(t, words, { plan, machines, patienceMs });
   return { sshd, fixture, file: join(fixture.paths.root, 'far') };
 }
 
@@ -149,7 +121,7 @@ test('a link that is cut in the middle of a step is joined again, and not a byte
   skip,
 }, async t => {
   const text = 'for i in $(seq 400); do echo "line $i"; sleep 0.005; done\n';
-  const { sshd, fixture } = await overSsh(t, 60_000, text, 'true\n');
+  const { sshd, fixture } = await overSsh(t, 60_000, text);
   const running = fixture.run('far', sshd.name, { mode: 'force' });
   const { run } = await fixture.event('run.output');
   sshd.cutLinks();
@@ -162,11 +134,9 @@ test('a link that is cut in the middle of a step is joined again, and not a byte
 test('a machine that stays away makes the run lost; when it is back, the true end is recorded', {
   skip,
 }, async t => {
-  const { sshd, fixture, file } = await overSsh(t, 300, '', 'true\n');
+  const { sshd, fixture, file } = await overSsh(t, 300);
   const text = `echo begun\nuntil test -e ${file}; do sleep 0.05; done\necho ended\n`;
-  fixture.runner.setManifest(
-    testBook({ a: { 'step:far': { on: 'first', text, check: `test -e ${file}\n` } } }),
-  );
+  fixture.rewrite({ 'step:far': { on: 'first', text, check: `test -e ${file}\n` } });
   const running = fixture.run('far', sshd.name);
   const { run } = await fixture.event('run.output');
   await sshd.down();
@@ -180,7 +150,7 @@ test('a machine that stays away makes the run lost; when it is back, the true en
 });
 
 test('another process sees at once that the link is gone, and that it is back', { skip }, async t => {
-  const { sshd, fixture } = await overSsh(t, 60_000, 'echo begun; sleep 1000\n', 'true\n');
+  const { sshd, fixture } = await overSsh(t, 60_000, 'echo begun; sleep 1000\n');
   const running = fixture.run('far', sshd.name, { mode: 'force' });
   const { run } = await fixture.event('run.output');
   const cell = { step: 'far', subject: sshd.name, status: 'running', reason: '', run } as const;
@@ -194,7 +164,7 @@ test('another process sees at once that the link is gone, and that it is back', 
 });
 
 test('a machine that does not answer at all is refused in words', { skip }, async t => {
-  const { sshd, fixture } = await overSsh(t, 300, 'true\n', 'true\n');
+  const { sshd, fixture } = await overSsh(t, 300);
   await sshd.down();
   const refused = await fixture.run('far', sshd.name);
   assert.deepEqual([refused.outcome, refused.code], ['refused', 'machine-unreachable']);
@@ -204,9 +174,9 @@ test('a machine that does not answer at all is refused in words', { skip }, asyn
 test('a person is asked to switch on a machine that does not answer, and the check finds it then', {
   skip,
 }, async t => {
-  const { sshd, fixture } = await overSsh(t, 300, 'true\n', 'true\n');
+  const { sshd, fixture } = await overSsh(t, 300);
   const power = { on: 'first', handsMs: 60_000, settleMs: 30_000, check: 'true\n' };
-  fixture.runner.setManifest(testBook({ a: { 'step:power': power } }));
+  fixture.rewrite({ 'step:power': power });
   await sshd.down();
   const running = fixture.run('power', sshd.name);
   const { run } = await fixture.event('run.hands');
@@ -214,29 +184,17 @@ test('a person is asked to switch on a machine that does not answer, and the che
   fixture.runner.handsDone(run);
   const result = await running;
   assert.equal(result.outcome, 'done', result.reason);
-  assert.ok(
-    fixture.events.some(event => event.type === 'machine.seen'),
-    'and who it is',
-  );
+  assert.ok(fixture.all('machine.seen').length > 0, 'and who it is');
 });
 
 test('a gigabyte neither stops nor bloats the runner, and its transcript is whole', {
   timeout: 300_000,
 }, async t => {
   const megabytes = Number(process.env.KFS_FLOOD_MB ?? 200);
-  const victim = spawn(
-    process.execPath,
-    [join(import.meta.dirname, '..', 'testing', 'flood.ts'), String(megabytes)],
-    {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    },
+  const flood = join(import.meta.dirname, '..', 'testing', 'flood.ts');
+  const { outcome, bytes, peak } = JSON.parse(
+    (await execa(process.execPath, [flood, `${megabytes}`])).stdout,
   );
-  let said = '';
-  victim.stdout.on('data', bytes => {
-    said += bytes;
-  });
-  await once(victim, 'exit');
-  const { outcome, bytes, peak } = JSON.parse(said);
   assert.deepEqual([outcome, bytes], ['done', megabytes * 1024 * 1024]);
   t.diagnostic(`peak ${peak} MiB resident`);
   assert.ok(peak < 200, `${peak} MiB resident`);

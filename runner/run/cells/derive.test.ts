@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CHECK, chain, testBook, type Words } from '../testing/book.ts';
+import { CHECK, chain, testBook } from '../testing/book.ts';
 import { testPlan } from '../testing/plan.ts';
 import { TestJournal } from '../testing/test-journal.ts';
 
@@ -91,7 +91,7 @@ test('a reinstalled machine starts over; other machines and what was done before
     journal.done('cert', { subject });
     const run = journal.run('install', { subject });
     journal.seen(subject, `id-of-${subject}`);
-    journal.add({ type: 'run.finished', at: 0, run, outcome: 'done', reason: '' });
+    journal.finish(run, 'done');
     journal.done('etcd', { subject });
   }
   assert.deepEqual(statuses(), ['done done done', 'done done done']);
@@ -105,23 +105,17 @@ test('a step that installs a machine anew belongs to the machine that it makes',
   journal.seen('n1', 'first-id');
   const run = journal.run('install', { subject: 'n1' });
   journal.seen('n1', 'second-id');
-  journal.add({ type: 'run.finished', at: 0, run, outcome: 'done', reason: '' });
+  journal.finish(run, 'done');
   assert.equal(journal.status('install', 'n1'), 'done');
 });
 
 test('a matrix of 200 steps by 10 machines is derived in well under a second', () => {
-  const words: Words = {};
-  for (let index = 0; index < 40; index++) words[`step:s${index}`] = { ...CHECK, on: 'all' };
-  const chapters = Object.fromEntries(
-    ['a', 'b', 'c', 'd', 'e'].map(name => [
-      name,
-      Object.fromEntries(Object.entries(words).map(([key, value]) => [`${key}-${name}`, value])),
-    ]),
-  );
-  const journal = new TestJournal(
-    testBook(chapters),
-    testPlan(...Array.from({ length: 10 }, () => ['node' as const])),
-  );
+  const steps = (chapter: string) =>
+    Object.fromEntries(
+      Array.from({ length: 40 }, (_, n) => [`step:${chapter}${n}`, { ...CHECK, on: 'all' }]),
+    );
+  const book = testBook(Object.fromEntries([...'abcde'].map(name => [name, steps(name)])));
+  const journal = new TestJournal(book, testPlan(...Array(10).fill(['node'])));
   for (const { step, subject } of journal.cells().all()) journal.done(step, { subject });
   // Of the processor's time, the best of three: other tests run beside this one.
   const taken = [1, 2, 3].map(() => {

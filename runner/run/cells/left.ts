@@ -19,28 +19,24 @@ export interface LeftRun {
 }
 
 export function leftRuns(paths: StatePaths): LeftRun[] {
-  const journal = readJournal(paths);
-  try {
-    return new History(journal.events()).open().flatMap(({ started, bootId, exited }) => {
-      const step = journal.text(started.digest) as Step | undefined;
-      if (!step) return [];
-      const { run, subject } = started;
-      const host = hostOf(step, subject);
-      const onHost = bootId !== undefined && exited === undefined;
-      return { run, step: step.id, page: step.page, chapter: step.chapter, subject, host, onHost };
-    });
-  } finally {
-    journal.close();
-  }
+  using journal = readJournal(paths);
+  return new History(journal.events()).open().flatMap(({ started, bootId, exited }) => {
+    const step = journal.text(started.digest) as Step | undefined;
+    if (!step) return [];
+    const { run, subject } = started;
+    const host = hostOf(step, subject);
+    const onHost = bootId !== undefined && exited === undefined;
+    return { run, step: step.id, page: step.page, chapter: step.chapter, subject, host, onHost };
+  });
+}
+
+export function historyOf(paths: StatePaths): History {
+  using journal = readJournal(paths);
+  return new History(journal.events());
 }
 
 /** How a run ended, by the journal; undefined while nobody knows. */
 export function endOf(paths: StatePaths, run: string): { outcome: Outcome; reason: string } | undefined {
-  const journal = readJournal(paths);
-  try {
-    const record = new History(journal.events()).run(run);
-    return record && !isOpen(record) ? record.finished : undefined;
-  } finally {
-    journal.close();
-  }
+  const record = historyOf(paths).run(run);
+  return record && !isOpen(record) ? record.finished : undefined;
 }

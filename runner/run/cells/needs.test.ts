@@ -3,6 +3,10 @@ import { test } from 'node:test';
 import { CHECK, testBook } from '../testing/book.ts';
 import { testPlan } from '../testing/plan.ts';
 import { TestJournal } from '../testing/test-journal.ts';
+import { keyOf } from './subjects.ts';
+
+const unproven = (journal: TestJournal, step: string, subject = 'workstation') =>
+  journal.cells().unproven(journal.step(step), subject).map(keyOf);
 
 test('an alternative that was not chosen counts as satisfied once the other one is done', () => {
   const book = testBook({
@@ -13,12 +17,10 @@ test('an alternative that was not chosen counts as satisfied once the other one 
     },
   });
   const journal = new TestJournal(book);
-  assert.deepEqual(journal.cells().unproven(journal.step('use'), 'workstation'), [
-    { step: 'build', subject: 'workstation' },
-  ]);
+  assert.deepEqual(unproven(journal, 'use'), ['build workstation']);
   journal.done('download');
-  assert.deepEqual(journal.cells().unproven(journal.step('use'), 'workstation'), []);
-  assert.deepEqual(journal.cells().unproven(journal.step('build'), 'workstation'), []);
+  assert.deepEqual(unproven(journal, 'use'), []);
+  assert.deepEqual(unproven(journal, 'build'), []);
   assert.match(journal.cell('build').reason, /not needed.*download/);
   assert.equal(journal.status('build'), 'done');
 });
@@ -32,10 +34,9 @@ test('of alternatives only those count that have a machine under this plan', () 
     },
   });
   const journal = new TestJournal(book, testPlan(['etcd']));
-  const unproven = () => journal.cells().unproven(journal.step('use'), 'workstation');
-  assert.deepEqual(unproven(), [{ step: 'folder', subject: 'workstation' }]);
+  assert.deepEqual(unproven(journal, 'use'), ['folder workstation']);
   journal.done('folder');
-  assert.deepEqual(unproven(), []);
+  assert.deepEqual(unproven(journal, 'use'), []);
 });
 
 test('a step on a machine needs what is above for that machine, and what is above on the workstation', () => {
@@ -48,15 +49,10 @@ test('a step on a machine needs what is above for that machine, and what is abov
     },
   });
   const journal = new TestJournal(book, testPlan(['etcd'], ['etcd']));
-  const unproven = (step: string, subject: string) =>
-    journal
-      .cells()
-      .unproven(journal.step(step), subject)
-      .map(ref => `${ref.step}@${ref.subject}`);
-  assert.deepEqual(unproven('start', 'n2'), ['ca@workstation', 'cert@n2']);
+  assert.deepEqual(unproven(journal, 'start', 'n2'), ['ca workstation', 'cert n2']);
   journal.done('ca');
   journal.done('cert', { subject: 'n2' });
-  assert.deepEqual(unproven('start', 'n2'), []);
+  assert.deepEqual(unproven(journal, 'start', 'n2'), []);
   journal.done('start', { subject: 'n2' });
 });
 
@@ -66,9 +62,8 @@ test('a machine that is late holds up the workstation only where `needs` says so
     b: { 'step:quorum': { ...CHECK, needs: ['start'] } },
   });
   const journal = new TestJournal(book, testPlan(['etcd'], ['etcd']));
-  const unproven = (step: string) => journal.cells().unproven(journal.step(step), 'workstation');
-  assert.deepEqual(unproven('token'), [{ step: 'start', subject: 'n1' }]);
+  assert.deepEqual(unproven(journal, 'token'), ['start n1']);
   journal.done('start', { subject: 'n2' });
-  assert.deepEqual(unproven('token'), []);
-  assert.deepEqual(unproven('quorum'), [{ step: 'start', subject: 'n1' }]);
+  assert.deepEqual(unproven(journal, 'token'), []);
+  assert.deepEqual(unproven(journal, 'quorum'), ['start n1']);
 });

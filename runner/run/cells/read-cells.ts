@@ -22,17 +22,13 @@ export const readCells = (options: Sources): Cell[] => withCells(options, cells 
 
 /** The cells can be asked only until `use` returns. */
 export function withCells<T>(options: Sources, use: (cells: Cells, book: Book) => T): T {
-  const journal = readJournal(options.paths);
-  try {
-    const book = new Book(options.manifest, options.plan, options.rules);
-    const cells = new Cells({
-      book,
-      history: new History(journal.events()),
-      inputs: inputsOf(book, options.paths),
-      text: digest => journal.text(digest) as Step | undefined,
-    });
-    return use(cells, book);
-  } finally {
-    journal.close();
-  }
+  using journal = readJournal(options.paths);
+  const book = new Book(options.manifest, options.plan, options.rules);
+  const cells = new Cells({
+    book,
+    history: new History(journal.events()),
+    inputs: inputsOf(book, options.paths),
+    text: digest => journal.text(digest) as Step | undefined,
+  });
+  return use(cells, book);
 }

@@ -1,13 +1,23 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { Manifest } from '../../book/manifest.ts';
 import { CHECK, chain, testBook } from '../testing/book.ts';
 import { testPlan } from '../testing/plan.ts';
 import { TestJournal } from '../testing/test-journal.ts';
 
+const CHANGED = chain({ 'step:one': { ...CHECK, text: 'echo other\n' } });
+
+/** A journal in which each step of the book is done. */
+function finished(book: Manifest): TestJournal {
+  const journal = new TestJournal(book);
+  for (const { id } of book.steps) journal.done(id);
+  return journal;
+}
+
 test('a changed text makes a done cell stale, and a re-check that holds does not clear that', () => {
   const journal = new TestJournal(chain());
   journal.done('one');
-  journal.now(chain({ 'step:one': { ...CHECK, text: 'echo other\n' } }));
+  journal.now(CHANGED);
   assert.equal(journal.status('one'), 'stale');
   journal.run('one', { mode: 'check', outcome: 'proven' });
   assert.equal(journal.status('one'), 'stale');
@@ -43,29 +53,21 @@ test('where the runner keeps its state is no value that a step was built with', 
 });
 
 test('what stands on something stale is stale, and so is what stands on that', () => {
-  const journal = new TestJournal(chain());
-  for (const step of ['one', 'two', 'three']) journal.done(step);
-  journal.now(chain({ 'step:one': { ...CHECK, text: 'echo other\n' } }));
+  const journal = finished(chain());
+  journal.now(CHANGED);
   assert.equal(journal.status('two'), 'stale');
   assert.match(journal.cell('two').reason, /`one`/);
   assert.equal(journal.status('three'), 'stale');
 });
 
 test('after a changed step was run again, what was built on the older one stays stale until it is run too', () => {
-  const journal = new TestJournal(chain());
-  for (const step of ['one', 'two', 'three']) journal.done(step);
-  journal.now(chain({ 'step:one': { ...CHECK, text: 'echo other\n' } }));
+  const journal = finished(chain());
+  journal.now(CHANGED);
   journal.done('one');
-  assert.deepEqual(
-    ['one', 'two', 'three'].map(step => journal.status(step)),
-    ['done', 'stale', 'stale'],
-  );
+  assert.equal(journal.statuses(), 'done stale stale');
   journal.done('two');
   journal.done('three');
-  assert.deepEqual(
-    ['one', 'two', 'three'].map(step => journal.status(step)),
-    ['done', 'done', 'done'],
-  );
+  assert.equal(journal.statuses(), 'done done done');
 });
 
 test('a change goes through a step of another chapter that was run again as it was', () => {
@@ -75,8 +77,7 @@ test('a change goes through a step of another chapter that was run again as it w
       b: { 'step:middle': { ...CHECK, needs: ['root'] } },
       c: { 'step:top': { ...CHECK, needs: ['middle'] } },
     });
-  const journal = new TestJournal(book('v1\n'));
-  for (const step of ['root', 'middle', 'top']) journal.done(step);
+  const journal = finished(book('v1\n'));
   journal.now(book('v2\n'));
   journal.done('root');
   journal.done('middle');
@@ -85,8 +86,7 @@ test('a change goes through a step of another chapter that was run again as it w
 });
 
 test('running a step again as it was, or repairing what drifted, makes nothing else stale', () => {
-  const journal = new TestJournal(chain());
-  for (const step of ['one', 'two']) journal.done(step);
+  const journal = finished(chain());
   journal.done('one', { mode: 'force' });
   journal.run('one', { mode: 'check', outcome: 'check-failed' });
   journal.done('one');
@@ -94,20 +94,15 @@ test('running a step again as it was, or repairing what drifted, makes nothing e
 });
 
 test('accepting a changed text clears stale for the step and for what stands on it', () => {
-  const journal = new TestJournal(chain());
-  for (const step of ['one', 'two']) journal.done(step);
-  journal.now(chain({ 'step:one': { ...CHECK, text: 'echo other\n' } }));
+  const journal = finished(chain());
+  journal.now(CHANGED);
   journal.accepted('one');
-  assert.deepEqual(
-    ['one', 'two'].map(step => journal.status(step)),
-    ['done', 'done'],
-  );
+  assert.equal(journal.statuses(), 'done done done');
 });
 
 test('accepting a step that stands on something run again clears it for good', () => {
-  const journal = new TestJournal(chain());
-  for (const step of ['one', 'two']) journal.done(step);
-  journal.now(chain({ 'step:one': { ...CHECK, text: 'echo other\n' } }));
+  const journal = finished(chain());
+  journal.now(CHANGED);
   journal.done('one');
   journal.accepted('two');
   assert.equal(journal.status('two'), 'done');
@@ -117,31 +112,28 @@ test('another build or version of a program is for who installs and starts it, n
   const uses = (text: string) => ({ ...CHECK, text, variables: ['KFS_BUILD_ETCD', 'KFS_VERSION_ETCD'] });
   const words = { 'step:install': uses('install\n'), 'step:config': CHECK, 'step:start': uses('start\n') };
   const journal = new TestJournal(testBook({ a: { ...words, 'step:key': CHECK } }));
-  const statuses = () => ['install', 'config', 'start', 'key'].map(step => journal.status(step)).join(' ');
   const built = (KFS_BUILD_ETCD: string, KFS_VERSION_ETCD = '3.7.4') =>
     journal.values({ KFS_BUILD_ETCD, KFS_VERSION_ETCD });
   built('old');
   for (const step of ['install', 'config', 'start', 'key']) journal.done(step);
   built('new');
-  assert.equal(statuses(), 'stale done stale done');
+  assert.equal(journal.statuses(), 'stale done stale done');
   assert.match(journal.cell('install').reason, /KFS_BUILD_ETCD was “old”, now it is “new”/);
   journal.done('install');
-  assert.equal(statuses(), 'done done stale done');
+  assert.equal(journal.statuses(), 'done done stale done');
   journal.done('start');
-  assert.equal(statuses(), 'done done done done');
+  assert.equal(journal.statuses(), 'done done done done');
   built('new', '3.8.0');
-  assert.equal(statuses(), 'stale done stale done');
+  assert.equal(journal.statuses(), 'stale done stale done');
 });
 
 test('what has another check is to be proven again, and what stands on it is not', () => {
-  const journal = new TestJournal(chain());
-  for (const step of ['one', 'two', 'three']) journal.done(step);
+  const journal = finished(chain());
   journal.now(chain({ 'step:one': { check: 'test -e /made\n' } }));
-  const statuses = () => ['one', 'two', 'three'].map(step => journal.status(step)).join(' ');
-  assert.equal(statuses(), 'stale done done');
+  assert.equal(journal.statuses(), 'stale done done');
   assert.match(journal.cell('one').reason, /its check changed/);
   journal.done('one');
-  assert.equal(statuses(), 'done done done');
+  assert.equal(journal.statuses(), 'done done done');
 });
 
 test('a gate, a show and an event are stale by their own text only, and a gate makes nothing stale', () => {
@@ -154,18 +146,11 @@ test('a gate, a show and an event are stale by their own text only, and a gate m
         'show:it': {},
       },
     });
-  const journal = new TestJournal(book('v1\n', 'v1\n'));
-  for (const step of ['tool', 'one', 'boom', 'it']) journal.done(step);
+  const journal = finished(book('v1\n', 'v1\n'));
   journal.now(book('v2\n', 'v1\n'));
-  assert.deepEqual(
-    ['tool', 'one', 'boom', 'it'].map(step => journal.status(step)),
-    ['stale', 'done', 'done', 'done'],
-  );
+  assert.equal(journal.statuses(), 'stale done done done');
   journal.now(book('v1\n', 'v2\n'));
-  assert.deepEqual(
-    ['tool', 'one', 'boom', 'it'].map(step => journal.status(step)),
-    ['done', 'stale', 'done', 'done'],
-  );
+  assert.equal(journal.statuses(), 'done stale done done');
 });
 
 test('the first run of a step on a reinstalled machine makes nothing on other machines stale', () => {

@@ -4,25 +4,25 @@ import assert from 'node:assert/strict';
 import { mkdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { KfsError } from '../../../base/errors.ts';
-import type { Selection, SeriesOptions } from '../runner.ts';
+import type { Machine } from '../../machine/machine.ts';
 import { testBook, type Words } from '../testing/book.ts';
 import { testPlan } from '../testing/plan.ts';
-import { openFixture, type RunnerFixture, sideMachine, stateDir } from '../testing/runner-fixture.ts';
+import {
+  identified,
+  openFixture,
+  openSteps,
+  type RunnerFixture,
+  said,
+  withFacts,
+} from '../testing/runner-fixture.ts';
 
 const make = (name: string, more = {}): Words => ({
   [`step:${name}`]: { text: `touch ${name}\n`, check: `test -e ${name}\n`, ...more },
 });
 
 /** The results of what has run or was checked now. */
-async function run(
-  { runner }: RunnerFixture,
-  selection: Partial<Selection> = {},
-  options: Partial<SeriesOptions> = {},
-): Promise<string[]> {
-  const results = await runner.series({ what: [], ...selection }, { by: 'test', mode: 'run', ...options });
-  return results.filter(({ fromJournal }) => !fromJournal).map(({ step, outcome }) => `${step} ${outcome}`);
-}
+const run = async (fixture: RunnerFixture, ...asked: Parameters<RunnerFixture['series']>) =>
+  said((await fixture.series(...asked)).filter(({ fromJournal }) => !fromJournal));
 
 const foreseen = ({ runner }: RunnerFixture, what: string[] = [], mode: 'run' | 'force' = 'run') =>
   runner
@@ -38,7 +38,7 @@ test('a repeated run continues in the chapter that failed, and a finished one ru
   const fixture = await openFixture(t, { manifest });
   assert.equal((await run(fixture)).at(-1), 'three failed');
   assert.deepEqual(foreseen(fixture), ['two | check', 'three | failed: exit status 1']);
-  writeFileSync(join(fixture.paths.work, 'fixed'), '');
+  fixture.touch('fixed');
   assert.deepEqual(await run(fixture, { what: ['part'] }), ['two proven', 'three done']);
   const events = fixture.events.length;
   assert.deepEqual([await run(fixture), foreseen(fixture), fixture.events.length], [[], [], events]);
@@ -63,7 +63,7 @@ test('drift is repaired once a check has found it, or if the chapter is named', 
 
 test('a step that saves the keys is checked again after they have changed', async t => {
   const saves = { text: 'cp "$KFS_PKI/cluster/key" copy\n', check: 'cmp "$KFS_PKI/cluster/key" copy\n' };
-  const fixture = await openFixture(t, { manifest: testBook({ a: { ...make('one'), 'step:save': saves } }) });
+  const fixture = await openSteps(t, { ...make('one'), 'step:save': saves });
   const write = (name: string, text: string, ahead = 0) => {
     const file = join(fixture.paths.pki, 'cluster', name);
     mkdirSync(join(file, '..'), { recursive: true });
@@ -79,19 +79,11 @@ test('a step that saves the keys is checked again after they have changed', asyn
 });
 
 async function installed(t: TestContext) {
-  const paths = stateDir(t);
   const n1: { id?: string } = { id: 'first' };
-  const machines = (name: string) => {
-    if (name === 'workstation') return null;
-    const facts = async () => {
-      if (!n1.id) throw new KfsError('machine-unreachable', "n1 doesn't respond");
-      return { machineId: n1.id, bootId: 'boot', user: 'reader', host: name };
-    };
-    return Object.assign(sideMachine(paths, name), { facts });
-  };
+  const adapt = (machine: Machine) => withFacts(machine, () => identified(n1.id));
   const install = { on: 'all', destroys: 'the disk' };
   const book = (more = {}) => testBook({ a: make('install', { ...install, ...more }), b: make('apply') });
-  const fixture = await openFixture(t, { paths, machines, manifest: book(), plan: testPlan(['etcd']) });
+  const fixture = await openFixture(t, { adapt, manifest: book(), plan: testPlan(['etcd']) });
   assert.deepEqual(foreseen(fixture), ['install | not run yet | the disk', 'apply | not run yet']);
   await run(fixture, {}, { destroy: ['n1'] });
   return { fixture, n1, book };

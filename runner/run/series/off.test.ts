@@ -8,10 +8,9 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { sshMachine } from '../../machine/ssh.ts';
 import type { StatePaths } from '../../state.ts';
-import type { RunResult } from '../runner.ts';
 import { CHECK, testBook, type Words } from '../testing/book.ts';
 import { testPlan } from '../testing/plan.ts';
-import { openFixture, type RunnerFixture, sideMachine, stateDir } from '../testing/runner-fixture.ts';
+import { openFixture, openSteps, saidWhere, sideMachine, stateDir } from '../testing/runner-fixture.ts';
 
 /** An address that never says a word, as ssh sees a machine that is stuck while it starts; or that hangs up at once. */
 async function silentMachine(t: TestContext, paths: StatePaths, name: string, hangsUp = false) {
@@ -31,32 +30,24 @@ async function silentMachine(t: TestContext, paths: StatePaths, name: string, ha
   return { machine: sshMachine({ name, configFile }), asked: () => sockets.size };
 }
 
-const said = (results: RunResult[]) =>
-  results.map(({ step, subject, outcome }) => `${step} ${subject} ${outcome}`);
-
 test('a step on the workstation for a machine does not ask the machine, unless it has a way to it', async t => {
   const paths = stateDir(t);
   const { machine, asked } = await silentMachine(t, paths, 'n1');
-  const manifest = testBook({
-    a: {
-      'step:certificate': { text: 'touch "$KFS_MACHINE"\n', check: 'test -e "$KFS_MACHINE"\n', for: 'all' },
-    },
-  });
   const machines = (name: string) => (name === 'n1' ? machine : null);
-  const fixture = await openFixture(t, { manifest, paths, plan: testPlan(['etcd']), machines });
+  const words = {
+    'step:certificate': { text: 'touch "$KFS_MACHINE"\n', check: 'test -e "$KFS_MACHINE"\n', for: 'all' },
+  };
+  const fixture = await openSteps(t, words, { paths, plan: testPlan(['etcd']), machines });
   assert.equal((await fixture.run('certificate', 'n1')).outcome, 'done');
   assert.equal(asked(), 0);
 });
-
-const series = (fixture: RunnerFixture, destroy?: string[]) =>
-  fixture.runner.series({ what: [] }, { by: 'test', mode: 'run', ...(destroy && { destroy }) });
 
 test('where one machine fails, the others go on, and the workstation too', async t => {
   const bad = { on: 'all', text: 'test "$KFS_MACHINE" != n2\n', check: 'test "$KFS_MACHINE" != n2\n' };
   const words: Words = { 'event:install': bad, 'step:join': { ...CHECK, on: 'all' }, 'step:token': CHECK };
   const manifest = testBook({ a: words });
   const fixture = await openFixture(t, { manifest, plan: testPlan(['etcd'], ['etcd'], ['etcd']) });
-  assert.deepEqual(said(await series(fixture)).sort(), [
+  assert.deepEqual(saidWhere(await fixture.series()).sort(), [
     'install n1 done',
     'install n2 failed',
     'install n3 done',
@@ -65,7 +56,7 @@ test('where one machine fails, the others go on, and the workstation too', async
     'token workstation proven',
   ]);
   const alone = await openFixture(t, { manifest, plan: testPlan(['etcd']) });
-  assert.equal((await series(alone)).length, 3);
+  assert.equal((await alone.series()).length, 3);
 });
 
 const WIPE = { on: 'all', handsMs: 60_000, destroys: 'the disk', text: '# power-on: it\n' };
@@ -73,12 +64,11 @@ const WIPE = { on: 'all', handsMs: 60_000, destroys: 'the disk', text: '# power-
 test('a machine that was installed and does not answer is not offered to be erased', async t => {
   const paths = stateDir(t);
   const { machine } = await silentMachine(t, paths, 'n1', true);
-  const manifest = testBook({ a: { 'step:install': { ...WIPE, check: 'true\n' } } });
   let away = false;
   let blank = false;
   let wiped = 0;
-  const fixture = await openFixture(t, {
-    manifest,
+  const words = { 'step:install': { ...WIPE, check: 'true\n' } };
+  const fixture = await openSteps(t, words, {
     paths,
     plan: testPlan(['etcd']),
     machines: name => (name === 'workstation' ? null : away ? machine : sideMachine(paths, name)),
@@ -88,11 +78,11 @@ test('a machine that was installed and does not answer is not offered to be eras
       isBlank: async () => blank,
     }),
   });
-  assert.deepEqual(said(await series(fixture, ['n1'])), ['install n1 proven']);
+  assert.deepEqual(saidWhere(await fixture.series({}, { destroy: ['n1'] })), ['install n1 proven']);
   away = true;
   const off = await fixture.reopen();
   for (const leave of [undefined, ['n1']]) {
-    const [result] = await series(off, leave);
+    const [result] = await off.series({}, { destroy: leave });
     assert.equal(result?.code, 'machine-unreachable');
     assert.match(
       result.reason,
@@ -101,7 +91,7 @@ test('a machine that was installed and does not answer is not offered to be eras
   }
   assert.equal(wiped, 0);
   blank = true;
-  const [asked] = await series(off);
+  const [asked] = await off.series();
   assert.equal(asked?.code, 'confirmation-missing', 'a new disk may be installed');
 });
 
@@ -109,15 +99,12 @@ test('a check that fails later is no reason to destroy what was made; who asks f
   const paths = stateDir(t);
   const unit = join(paths.root, 'unit');
   const wipe = { on: 'all', destroys: 'the disk', text: `touch ${unit} ${unit}.wiped\n` };
-  const manifest = testBook({ a: { 'step:format': { ...wipe, check: `test -e ${unit}\n` } } });
-  const fixture = await openFixture(t, { manifest, paths, plan: testPlan(['etcd']) });
+  const words = { 'step:format': { ...wipe, check: `test -e ${unit}\n` } };
+  const fixture = await openSteps(t, words, { paths, plan: testPlan(['etcd']) });
   writeFileSync(unit, '');
-  assert.deepEqual(said(await series(fixture, ['n1'])), ['format n1 proven']);
+  assert.deepEqual(saidWhere(await fixture.series({}, { destroy: ['n1'] })), ['format n1 proven']);
   rmSync(unit);
-  const [result] = await fixture.runner.series(
-    { what: ['part/a'] },
-    { by: 'test', mode: 'run', destroy: ['n1'] },
-  );
+  const [result] = await fixture.series({ what: ['part/a'] }, { destroy: ['n1'] });
   assert.match(
     result?.reason ?? '',
     /^the step is done, but its check fails now .* doesn't destroy the disk for that/,

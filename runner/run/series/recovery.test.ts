@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { testBook } from '../testing/book.ts';
-import { linesOf, openFixture } from '../testing/runner-fixture.ts';
+import { linesOf, openFixture, said } from '../testing/runner-fixture.ts';
 
 test("after a power cut, a run waits for a later chapter's service before the next lesson", async t => {
   // The service is back once its check has been asked twice.
@@ -14,14 +14,9 @@ test("after a power cut, a run waits for a later chapter's service before the ne
     b: { 'step:service': { text: 'echo started >>log\n', check, settleMs: 20_000 } },
   });
   const fixture = await openFixture(t, { manifest });
-  const series = (...what: string[]) =>
-    fixture.runner.series({ what, drills: true }, { by: 'test', mode: 'run' });
-  await series('service');
-  const running = series();
+  await fixture.series({ what: ['service'] });
+  const running = fixture.series({ drills: true });
   fixture.runner.handsDone((await fixture.event('run.hands')).run);
-  assert.deepEqual(
-    (await running).map(({ step, outcome }) => `${step} ${outcome}`),
-    ['cut done', 'lesson done', 'service proven'],
-  );
+  assert.deepEqual(said(await running), ['cut done', 'lesson done', 'service proven']);
   assert.deepEqual(linesOf(fixture, 'log'), ['started']);
 });

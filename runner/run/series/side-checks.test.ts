@@ -1,18 +1,17 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { testBook, type Words } from '../testing/book.ts';
+import type { Words } from '../testing/book.ts';
 import { testPlan } from '../testing/plan.ts';
-import { openFixture } from '../testing/runner-fixture.ts';
+import { openSteps, said } from '../testing/runner-fixture.ts';
 import { scriptedMachine } from '../testing/scripted-machine.ts';
 
 /** A finished book on one machine. `passes` decides each check of `kfs check`, and sees the others that run with it. */
 async function checked(t: TestContext, words: Words, passes: (check: string, others: string[]) => boolean) {
   const { machine } = scriptedMachine('n1');
   machine.capture = async () => ({ status: 0, output: '', timedOut: false });
-  const manifest = testBook({ a: words });
-  const fixture = await openFixture(t, { manifest, plan: testPlan(['etcd']), machines: () => machine });
-  await fixture.runner.series({ what: [] }, { by: 'test', mode: 'run' });
+  const fixture = await openSteps(t, words, { plan: testPlan(['etcd']), machines: () => machine });
+  await fixture.series();
   const running = new Set<string>();
   const looks: string[][] = [];
   machine.capture = async check => {
@@ -26,7 +25,7 @@ async function checked(t: TestContext, words: Words, passes: (check: string, oth
   };
   fixture.events.length = 0;
   const results = await fixture.runner.series({ what: [] }, { by: 'test', mode: 'check', keepGoing: true });
-  return { fixture, looks, said: results.map(({ step, outcome }) => `${step} ${outcome}`) };
+  return { fixture, looks, said: said(results) };
 }
 
 const steps = (...names: string[]): Words =>
@@ -58,6 +57,6 @@ test('a check that fails only beside another one is no drift, and the journal ne
   );
   assert.deepEqual(said, ['shy proven', 'fine proven', 'broken check-failed']);
   assert.deepEqual([looks[0], ...looks.slice(-2)], [['shy', 'fine'], ['shy'], ['broken']]);
-  assert.equal(fixture.events.filter(({ type }) => type === 'run.started').length, 3);
+  assert.equal(fixture.all('run.started').length, 3);
   assert.deepEqual([fixture.status('shy', 'n1'), fixture.status('broken', 'n1')], ['done', 'drifted']);
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { testBook } from '../testing/book.ts';
 import { testPlan } from '../testing/plan.ts';
-import { openFixture, stateDir } from '../testing/runner-fixture.ts';
+import { openFixture } from '../testing/runner-fixture.ts';
 
 const book = (config: string) =>
   testBook({
@@ -21,11 +21,9 @@ const book = (config: string) =>
 
 /** A machine is installed, and then gets another config, as its replacement does. */
 async function withNewConfig(t: TestContext) {
-  const [paths, plan] = [stateDir(t), testPlan(['etcd'])];
-  const before = await openFixture(t, { manifest: book('old'), paths, plan });
-  await before.runner.series({ what: [] }, { by: 'test', mode: 'run' });
-  await before.runner.close();
-  const fixture = await openFixture(t, { manifest: book('new'), paths, plan });
+  const before = await openFixture(t, { manifest: book('old'), plan: testPlan(['etcd']) });
+  await before.series();
+  const fixture = await before.reopen({ manifest: book('new') });
   await fixture.run('config', 'workstation');
   assert.equal(fixture.status('stick', 'workstation'), 'stale');
   return fixture;
@@ -34,7 +32,7 @@ async function withNewConfig(t: TestContext) {
 test("a machine that was installed over the network doesn't wait for an outdated stick", async t => {
   const fixture = await withNewConfig(t);
   const cells = [{ step: 'install', subject: 'n1' }];
-  await fixture.runner.series({ what: [], cells }, { by: 'test', mode: 'run' });
+  await fixture.series({ what: [], cells });
   assert.equal(fixture.status('install', 'n1'), 'done');
 });
 

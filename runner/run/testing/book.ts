@@ -61,6 +61,7 @@ function testStep(chapter: string, key: string, { check, ...said }: StepWords): 
 const sha256 = (value: unknown): string => createHash('sha256').update(JSON.stringify(value)).digest('hex');
 
 export const CHECK = { check: 'true\n' };
+export const MAKE = { text: 'echo made >>made\n', check: 'test -e made\n' };
 
 /** A chapter of three steps, in which words say what is otherwise. */
 export const chain = (words: Words = {}): Manifest =>

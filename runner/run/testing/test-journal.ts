@@ -40,42 +40,21 @@ export class TestJournal {
     step: string,
     { subject = 'workstation', outcome, mode = 'run', inputs, digest }: RunOptions = {},
   ): string {
-    const run = this.start(step, subject, mode, inputs, digest);
-    if (outcome)
-      this.add({ type: 'run.finished', at: this.#events.length, run, outcome, reason: `it ${outcome}` });
+    const run = `run-${this.#events.length}`;
+    const { kind, digest: present } = this.step(step);
+    this.#texts.set(present, this.step(step));
+    const cell = { ...this.#cell(step, subject), ...(inputs && { inputs }), ...(digest && { digest }) };
+    this.add({ type: 'run.started', ...cell, run, kind, mode, by: 'test' });
+    if (outcome) this.finish(run, outcome);
     return run;
+  }
+
+  finish(run: string, outcome: Outcome): void {
+    this.add({ type: 'run.finished', at: this.#events.length, run, outcome, reason: `it ${outcome}` });
   }
 
   done(step: string, options: RunOptions = {}): string {
     return this.run(step, { outcome: 'done', ...options });
-  }
-
-  start(
-    step: string,
-    subject: string,
-    mode: RunMode,
-    inputs = this.#inputs(step),
-    digest = this.step(step).digest,
-  ): string {
-    const at = this.#events.length;
-    const run = `run-${at}`;
-    const identity = subject === 'workstation' ? subject : (this.#ids.get(subject) ?? `plan:${subject}`);
-    const { kind } = this.step(step);
-    this.#texts.set(this.step(step).digest, this.step(step));
-    this.add({
-      type: 'run.started',
-      at,
-      run,
-      step,
-      kind,
-      subject,
-      identity,
-      digest,
-      inputs,
-      mode,
-      by: 'test',
-    });
-    return run;
   }
 
   seen(machine: string, identity: string): void {
@@ -84,17 +63,7 @@ export class TestJournal {
   }
 
   accepted(step: string, subject = 'workstation'): void {
-    const { digest } = this.step(step);
-    const identity = subject === 'workstation' ? subject : (this.#ids.get(subject) ?? `plan:${subject}`);
-    this.add({
-      type: 'cell.accepted',
-      at: this.#events.length,
-      step,
-      subject,
-      identity,
-      digest,
-      inputs: this.#inputs(step),
-    });
+    this.add({ type: 'cell.accepted', ...this.#cell(step, subject) });
   }
 
   add(event: JournalEvent): void {
@@ -130,6 +99,18 @@ export class TestJournal {
 
   status(step: string, subject = 'workstation'): string {
     return this.cell(step, subject).status;
+  }
+
+  /** Of all steps on the workstation, in the book's order. */
+  statuses(): string {
+    return this.#manifest.steps.map(({ id }) => this.status(id)).join(' ');
+  }
+
+  /** What an event says about a cell now. */
+  #cell(step: string, subject: string) {
+    const identity = subject === 'workstation' ? subject : (this.#ids.get(subject) ?? `plan:${subject}`);
+    const { digest } = this.step(step);
+    return { at: this.#events.length, step, subject, identity, digest, inputs: this.#inputs(step) };
   }
 
   #inputs(step: string): Record<string, string> {

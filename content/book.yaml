@@ -39,27 +39,41 @@ procedures:
   replace-disk: [disk-forget, ceph-osd-former, ceph-osd, ceph-osd-key, disk-copies]
   shutdown: [shutdown-all]
 # The ways through the book. With `has`, a route leaves out all drills, and the lessons of pages that aren't in `lessons`.
+# It has a chapter's later page only if one machine needs a step there, or if `has` or `lessons` names the page.
 # Unless it ends at `to`, it also has the required steps of the other chapters that the plan switches on.
 # Its time is the sum of its pages' times, or `allow`. The lab runs a route with `lab` by itself, without read-only steps.
 routes:
+  - name: core
+    title: The core course
+    about: Build a cluster by hand, from a bare machine to your first Deployment. Then trace it, break it, and repair it.
+    has: [one-machine]
+    without: [one-machine/software, one-machine/ceph]
+    to: one-machine/node
+    lessons:
+      [one-machine/prerequisites, one-machine/plan, one-machine/roots-of-trust, one-machine/trust-certificates,
+       one-machine/operating-system, one-machine/os-config, one-machine/etcd, one-machine/etcd-data,
+       one-machine/base-containers, one-machine/control-plane, one-machine/control-access, one-machine/control-managers,
+       one-machine/node, one-machine/node-joining, one-machine/node-pod-network, one-machine/node-kubelet,
+       one-machine/node-services, one-machine/node-proof, one-machine/node-exercises]
+    ending: &trace
+      { title: Trace your cluster, page: overview/how-kubernetes-works, anchor: trace-your-own-cluster, command: kfs trace }
   - name: see-it-work
     title: See it work
     about: The lab builds a cluster on this computer, and you trace a `kubectl apply` through it. The first time, building the software adds up to 25 minutes.
     has: [one-machine]
-    without: [one-machine/software]
+    without: [one-machine/software, one-machine/ceph]
     to: node-by-name
-    ending:
-      { title: Trace your cluster, page: overview/how-kubernetes-works, anchor: trace-your-own-cluster, command: kfs trace }
+    ending: *trace
     lab: true
     allow: 20m
   - name: home-server
     title: A home server
     about: One machine with a real application, nightly backups, alerts, certificate renewal, upgrades, and disaster recovery.
     has:
-      [before, one-machine, living-with-it/backups, living-with-it/restoring, living-with-it/alerts,
+      [before, one-machine, one-machine/hardware, living-with-it/backups, living-with-it/restoring, living-with-it/alerts,
        living-with-it/applications, living-with-it/restoring-etcd, living-with-it/restoring-everything,
        living-with-it/renewal, living-with-it/shutdown, living-with-it/upgrades, living-with-it/the-year]
-    without: [many-machines/scale-out-gone, many-machines/zero-touch-away]
+    without: [many-machines/scale-out-gone, many-machines/zero-touch-away, living-with-it/applications-conformance]
     needs: [backup, alerts]
     lessons: [one-machine/proof-debugging, living-with-it/applications-news]
   - name: everything

@@ -12,6 +12,7 @@ import { isComplete } from '../../runner/events.ts';
 import { standingOf } from '../../runner/progress.ts';
 import { assertDecided } from '../../runner/run/series/unplanned.ts';
 import { CHECKOUT } from '../../runner/state.ts';
+import { alongRoute, isWhole } from '../in-lab/checkpoints/chapters.ts';
 import { CLUSTER_RULES } from '../plan/for-runner.ts';
 import type { Plan, Role } from '../plan/plan.ts';
 import { undecidedIn } from '../plan/safeguards.ts';
@@ -19,7 +20,6 @@ import { testPlan } from '../testing/plan.ts';
 import { Simulation } from '../testing/simulation.ts';
 
 const manifest = await compileBook(CHECKOUT);
-const routes = manifest.routes!;
 const one = testPlan(['etcd', 'control', 'storage', 'node']);
 const plan: Plan = {
   ...one,
@@ -39,13 +39,20 @@ function standing({ core }: Simulation, name: string) {
   );
 }
 
-for (const [index, { name }] of routes.entries())
-  test(`the route ${name} has all that its steps need, and leads on to each longer one`, async () => {
+for (const names of [
+  ['core', 'home-server', 'everything'],
+  ['core', 'everything'],
+  ['see-it-work', 'core', 'home-server'],
+  ['see-it-work', 'home-server'],
+  ['home-server'],
+  ['everything'],
+])
+  test(`each step has what it needs, and runs once, on ${names.join(', then ')}`, async () => {
     // With its fields, the shortest route would already go on.
     let cluster = new Simulation(manifest, { ...one, machines: plan.machines });
     const ran: string[] = [];
-    for (const route of routes.slice(index)) {
-      if (!route.lab) cluster = cluster.under(plan);
+    for (const route of names.map(name => routeNamed(manifest, name))) {
+      cluster = cluster.under(route.ending ? (cluster.core.book.plan as Plan) : plan);
       assert.ok(standing(cluster, route.name).next, route.name);
       await cluster.run({ what: [], route: route.name });
       ran.push(...cluster.ran);
@@ -76,6 +83,33 @@ test('a short route has its goal, and neither drills nor lessons that it can do 
     'away-services',
   ])
     assert.ok(![...quick.steps, ...home.steps].includes(id), id);
+});
+
+test('the core course goes without Ceph, drills, and depth to the trace, and then to three exercises', () => {
+  const [core, quick] = [routeNamed(manifest, 'core'), routeNamed(manifest, 'see-it-work')];
+  const names = core.pages.map(slug => slug.split('/')[1]!);
+  assert.deepEqual(
+    [names[0], ...names.slice(-2)],
+    ['prerequisites', 'how-kubernetes-works', 'node-exercises'],
+  );
+  for (const name of ['ceph', 'software', 'hardware', 'os-network', 'etcd-members', 'etcd-exercises'])
+    assert.ok(!names.includes(name), name);
+  const steps = [...core.steps, ...quick.steps].map(id => stepById(manifest, id));
+  assert.deepEqual(
+    steps.filter(({ drill, chapter }) => drill || chapter === 'one-machine/ceph'),
+    [],
+  );
+  for (const id of ['etcd-revisions', 'etcd-join', 'node-build']) assert.ok(core.steps.includes(id), id);
+  assert.equal(steps.filter(({ exercise }) => exercise?.role === 'fault').length, 3);
+});
+
+test("the lab can save a chapter's end on the core course, although Ceph hasn't run", async () => {
+  const cluster = new Simulation(manifest, { ...plan, backup: undefined, alerts: undefined });
+  await cluster.run({ what: [], route: 'core', to: 'one-machine/control-plane' });
+  const runner = { manifest: () => manifest, cells: () => cluster.core.cells().all() };
+  const [way] = alongRoute(manifest, routeNamed(manifest, 'core'));
+  const last = cluster.ran.at(-1)!.split(' ')[0]!;
+  assert.deepEqual([isWhole(runner, last, way), isWhole(runner, last, manifest)], [true, false]);
 });
 
 test("the lab's route begins with its own time, and not with the time to read its pages", () => {

@@ -4,6 +4,7 @@ import { Icon } from './icon.tsx';
 import { store } from './runner.ts';
 import { Going, Problems, runSeries, StopSeries, type Wanted } from './series.tsx';
 import { isActive, seriesWords } from './series-view.ts';
+import { onRoute } from './standing.ts';
 import { canRunSeries, cellsOf } from './state.ts';
 import { Button, useAnnounced } from './ui.tsx';
 
@@ -11,18 +12,19 @@ export function Chapter({ page }: { page: string }) {
   const state = store.value;
   const { book, series, plan } = state;
   const cells = (id: string) => cellsOf(state, id);
-  const steps = book?.steps.filter(step => step.page === page) ?? [];
+  const { steps, route } = onRoute(state, book?.steps.filter(step => step.page === page) ?? []);
   const last = steps.at(-1);
-  const chapter = book?.steps.filter(step => step.chapter === last?.chapter) ?? [];
+  const ofChapter = onRoute(state, book?.steps.filter(step => step.chapter === last?.chapter) ?? []);
+  const chapter = ofChapter.steps;
   const [progress, whole] = [progressOf(steps, cells), progressOf(chapter, cells)];
   const isBusy = isActive(series);
   const result = series && !isBusy && series.pages.includes(page) ? seriesWords(series) : '';
   useAnnounced(book ? result : undefined, true);
   if (!last || progress.total === 0) return null;
 
-  const isPart = chapter.length > steps.length;
+  const isPart = chapter.some(step => step.page !== page);
   // A chapter's first page has the chapter's name, which means all its pages: so it is named with its last step.
-  const wanted = { what: [page], ...(isPart && last.chapter === page && { to: last.id }) };
+  const wanted = { what: [page], route, ...(isPart && last.chapter === page && { to: last.id }) };
   const isStale = steps.some(({ id }) => cells(id).some(({ status }) => status === 'stale'));
   const isEnd = chapter.findLast(({ id, asked }) => !asked && cells(id).length > 0)?.page === page;
   // What only the workstation has done is not worth going back to.
@@ -53,7 +55,7 @@ export function Chapter({ page }: { page: string }) {
           {!isBusy &&
             isPart &&
             whole.done < whole.total &&
-            button('Run chapter', { what: [last.chapter] }, 'quiet')}
+            button('Run chapter', { what: [last.chapter], route: ofChapter.route }, 'quiet')}
           {!isBusy && isStale && button('Run what is stale', { ...wanted, stale: true })}
           <StopSeries />
         </span>

@@ -10,6 +10,7 @@ import { Icon } from './icon.tsx';
 import { store } from './runner.ts';
 import { runSeries } from './series.tsx';
 import { isActive } from './series-view.ts';
+import { onRoute } from './standing.ts';
 import { canRunSeries, cellsOf } from './state.ts';
 import { isGoing, lookOf, needsReader, URGENCY } from './step-view.ts';
 import { Button, mounted } from './ui.tsx';
@@ -56,7 +57,9 @@ export function watchFolds(): void {
 function Support({ steps, title }: { steps: string[]; title: string }) {
   const state = store.value;
   // Naming a drill as the first or the last step would ask for it.
-  const own = steps.filter(id => !state.steps.get(id)?.drill && !state.steps.get(id)?.asked);
+  const usual = steps.flatMap(id => state.steps.get(id) ?? []).filter(({ drill, asked }) => !drill && !asked);
+  const { steps: wanted, route } = onRoute(state, usual);
+  const own = wanted.map(({ id }) => id);
   const cells = own.flatMap(id => cellsOf(state, id));
   const [first] = cells.map(lookOf).sort((a, b) => rank(a.status) - rank(b.status));
   if (!first) return null;
@@ -72,7 +75,7 @@ function Support({ steps, title }: { steps: string[]; title: string }) {
         <Button
           look="primary"
           disabled={!canRunSeries(state) || isActive(state.series)}
-          act={() => runSeries({ what: [], from: own[0], to: own.at(-1) })}
+          act={() => runSeries({ what: [], from: own[0], to: own.at(-1), route })}
         >
           <Icon name="play" />
           Run<span class="sr-only">: {title}</span>

@@ -1,13 +1,15 @@
 /** The progress of a chapter, or of one of its pages, beside its name in the contents. */
 import { absenceWords, progressOf, progressWords } from '../../runner/progress.ts';
 import { store } from './runner.ts';
+import { onRoute } from './standing.ts';
 import { cellsOf } from './state.ts';
 
 const AROUND = 2 * Math.PI * 6;
 
 export function Ring({ slug }: { slug: string }) {
   const state = store.value;
-  const steps = state.book?.steps.filter(({ page, chapter }) => slug === page || slug === chapter) ?? [];
+  const all = state.book?.steps.filter(({ page, chapter }) => slug === page || slug === chapter) ?? [];
+  const { steps } = onRoute(state, all);
   if (steps.length === 0) return null;
   const progress = progressOf(steps, id => cellsOf(state, id));
   const part = progress.done / Math.max(1, progress.total);

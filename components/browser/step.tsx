@@ -7,6 +7,7 @@ import { Icon } from './icon.tsx';
 import { likelySize, Output } from './output.tsx';
 import { ask, store, useAnswer } from './runner.ts';
 import { promptWanted, runSeries } from './series.tsx';
+import { onRoute } from './standing.ts';
 import { canRunSeries, cellsOf } from './state.ts';
 import { chosen, isGoing, modeOf, type Row, stepView, type Unfolded, unfolded } from './step-view.ts';
 import { Button, clock, Facts, mounted, Select, useAnnounced, withCode } from './ui.tsx';
@@ -27,7 +28,7 @@ export function addControls(host: HTMLElement): void {
 function Step({ host }: { host: HTMLElement }) {
   const { step = '', digest = '', destroys } = host.dataset;
   const state = store.value;
-  const cells = cellsOf(state, step);
+  const [info, cells] = [state.steps.get(step), cellsOf(state, step)];
   const view = stepView(state, step, digest, clock.value);
   const { rows, together, canRun } = view;
   const [showsAll, setShowsAll] = useState(false);
@@ -46,7 +47,7 @@ function Step({ host }: { host: HTMLElement }) {
     begun.delete(subject);
   }
   function runTogether() {
-    const { turn } = state.steps.get(step)!;
+    const { turn } = info!;
     if (turn === undefined) return Promise.all(together.map(cell => run(cell, modeOf(cell))));
     // Each machine must finish its turn before the next one begins, so all steps of the turn run.
     const what = state.book!.steps.filter(other => other.turn === turn).map(({ id }) => id);
@@ -91,7 +92,7 @@ function Step({ host }: { host: HTMLElement }) {
             key="here"
             look="quiet"
             disabled={!canRunSeries(state)}
-            act={() => runSeries({ what: [state.steps.get(step)!.chapter], to: step })}
+            act={() => runSeries({ what: [info!.chapter], to: step, route: onRoute(state, [info!]).route })}
           >
             Run to here
           </Button>

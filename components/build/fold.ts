@@ -1,4 +1,5 @@
 /** What most readers needn't read is folded to one line, which says what it does or when it applies. */
+import { isForSeveral } from '../../runner/book/conditions.ts';
 import type { Step } from '../../runner/book/manifest.ts';
 import { element, type PageNode, text } from './nodes.ts';
 import { pieces } from './pieces.ts';
@@ -15,10 +16,7 @@ export interface Fold {
 const SEVERAL = 'your cluster has several machines';
 
 /** Follows "Only if". Undefined for a step that every cluster needs. */
-export function conditionOf(step: Step): string | undefined {
-  if (step.when?.includes('several') || (step.for ?? step.on).startsWith('new')) return SEVERAL;
-  return undefined;
-}
+const conditionOf = (step: Step): string | undefined => (isForSeveral(step) ? SEVERAL : undefined);
 
 /** On a page about several machines, such steps are the common case. */
 export const foldsByItself = (step: Step, page: readonly Step[]): boolean =>

@@ -1,5 +1,6 @@
 /** A word of a step's attribute `when` is `several`, or the path of a field that the plan must have. Pure. */
 import type { Plan } from '../plan.ts';
+import type { Step } from './manifest.ts';
 
 export const SEVERAL = 'several';
 
@@ -45,3 +46,7 @@ export function adviceOn(fields: Fields, condition: string): FieldAdvice {
     }
   );
 }
+
+/** A cluster of one machine has nothing to do for it. */
+export const isForSeveral = (step: Step): boolean =>
+  step.when?.includes(SEVERAL) || (step.for ?? step.on).startsWith('new');

@@ -24,15 +24,15 @@ const route = fields({
   title: text,
   about: text,
   lab: z.boolean().optional(),
-  /** Parts and chapters, without their drills and lessons. Absent for the whole book. */
+  /** Parts, chapters, and pages, without drills, lessons, and unnamed later pages that have no work. Absent for the whole book. */
   has: names.optional(),
-  /** Pages of those chapters that the route leaves out. */
+  /** Chapters and later pages that the route leaves out. */
   without: names.default([]),
   /** Pages whose lessons are on the route, too. */
   lessons: names.default([]),
   /** The route isn't finished until the plan has these fields, if only with `none`. */
   needs: names.optional(),
-  /** The last step. */
+  /** The last step or chapter. */
   to: text.optional(),
   /** What follows the last step: a place on a page, and the command that shows the same in a terminal. */
   ending: fields({ title: text, page: text, anchor: text, command: text }).optional(),

@@ -13,9 +13,10 @@ import { Lab, labExists } from '../../../lab/lab.ts';
 import { isBlank } from '../../../lab/machine/boot.ts';
 import { machinePaths } from '../../../lab/paths.ts';
 import { readPlan } from '../../../lab/spec.ts';
-import type { Manifest } from '../../../runner/book/manifest.ts';
+import type { Manifest, Route } from '../../../runner/book/manifest.ts';
 import { isGood } from '../../../runner/events.ts';
 import { Book } from '../../../runner/run/cells/subjects.ts';
+import { chosenRoute } from '../../../runner/run/chosen-route.ts';
 import type { Selection } from '../../../runner/run/runner.ts';
 import { BOOK_FOLDER, type StatePaths, statePaths } from '../../../runner/state.ts';
 import { inventory } from '../../pki/inventory.ts';
@@ -137,14 +138,14 @@ export class ChapterCheckpoints {
     begin?: (end: ChapterEnd) => void,
   ): Promise<ChapterEnd | undefined> {
     const [manifest, plan] = [runner.manifest(), runner.plan()];
-    if (
-      !plan ||
-      !endsChapter(manifest, new Book(manifest, plan, CLUSTER_RULES), step) ||
-      !isWhole(runner, step)
-    )
-      return undefined;
-    if (!(await this.isFor(plan, 'begun'))) return undefined;
-    const end = (await this.#ends(manifest, plan)).find(one => one.step === step)!;
+    if (!plan) return undefined;
+    const book = new Book(manifest, plan, CLUSTER_RULES);
+    // A route's ends have keys of their own, so no run of the whole book begins there.
+    const way = [manifest, ...alongRoute(manifest, chosenRoute(manifest, this.#paths))].find(
+      one => endsChapter(one, book, step) && isWhole(runner, step, one),
+    );
+    if (!way || !(await this.isFor(plan, 'begun'))) return undefined;
+    const end = (await this.#ends(way, plan)).find(one => one.step === step)!;
     begin?.(end);
     const { root } = this.#paths;
     const patched = !hadOneText(this.#paths, manifest);
@@ -155,7 +156,7 @@ export class ChapterCheckpoints {
     const copied = stateWithDisks(this.#paths).map(path => relative(root, path));
     const name = hash('sha256', `${end.key} ${about.proven ? 'proven' : root}`).slice(0, 32);
     await this.#lab.saveCheckpoint(name, about, { copied, linked: ['mirror'] }, this.#store, signal);
-    if (isWhole(runner, step)) return end;
+    if (isWhole(runner, step, way)) return end;
     // On the page, a reader may have begun the next step meanwhile.
     await this.#store.remove(name);
     return undefined;
@@ -190,11 +191,25 @@ function firstDue(pki: string): string {
   return dates.sort()[0] ?? '';
 }
 
+/** The book whose chapters list only the route's steps. Nobody reads along on the lab's route, so nobody goes back. */
+export function alongRoute(manifest: Manifest, route: Route | undefined): Manifest[] {
+  if (!route || route.lab) return [];
+  const own = (ids: string[]) => ids.filter(id => route.steps.includes(id));
+  return [{ ...manifest, chapters: manifest.chapters.map(one => ({ ...one, steps: own(one.steps) })) }];
+}
+
 /** A step with `asked`, `unless`, or `undoes` isn't part of every run, so it counts only once it has run. */
-export function isWhole(runner: Pick<ClusterRunner, 'manifest' | 'cells'>, step: string): boolean {
+export function isWhole(
+  runner: Pick<ClusterRunner, 'manifest' | 'cells'>,
+  step: string,
+  way?: Manifest,
+): boolean {
   const { steps } = runner.manifest();
+  const listed = way && new Set(way.chapters.flatMap(chapter => chapter.steps));
   const optional = new Set(
-    steps.flatMap(({ id, asked, unless, undoes }) => (asked || unless || undoes ? [id] : [])),
+    steps.flatMap(({ id, asked, unless, undoes }) =>
+      asked || unless || undoes || listed?.has(id) === false ? [id] : [],
+    ),
   );
   const cells = runner.cells().filter(cell => !optional.has(cell.step) || cell.run !== undefined);
   const next = cells.findLastIndex(cell => cell.step === step) + 1;

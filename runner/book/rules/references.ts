@@ -47,7 +47,7 @@ export function referenceFindings({ settings, source }: Outline, book: Manifest)
     expect('part, page, or step', ['routes', index, 'has'], has);
     expect('page', ['routes', index, 'without'], without);
     expect('page', ['routes', index, 'lessons'], lessons);
-    expect('step', ['routes', index, 'to'], to);
+    expect('part, page, or step', ['routes', index, 'to'], to);
   }
   for (const [p, part] of settings.parts.entries())
     for (const [c, { slug, pages }] of part.chapters.entries()) {

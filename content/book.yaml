@@ -234,7 +234,13 @@ parts:
             ends: NetworkPolicies are enforced, and metrics arrive from the node.
           - slug: node-proof
             title: Your first Deployment
-            ends: A Deployment with two replicas responds again after a reboot.
+            ends: A Deployment with two replicas responds by name, and replaces a deleted pod.
+          - slug: node-network-depth
+            title: The network in depth
+            ends: You know the limits of NodePorts and network policies.
+          - slug: node-depth
+            title: The node in depth
+            ends: Your Deployment responds again after an eviction and a reboot.
           - slug: node-exercises
             title: "Exercises: the node"
             ends: You have found and fixed three problems on a node.

@@ -78,6 +78,17 @@ test('a step that saves the keys is checked again after they have changed', asyn
   assert.deepEqual([foreseen(fixture), await run(fixture)], [['save | check'], ['save done']]);
 });
 
+test('one run also saves the keys that a later chapter adds', async t => {
+  const saves = { text: 'ls "$KFS_PKI" > list\n', check: 'ls "$KFS_PKI" | cmp - list\n', later: true };
+  const adds = (name: string) => make(name, { text: `sleep 0.1; touch ${name} "$KFS_PKI/${name}"\n` });
+  const book = (more = {}) => testBook({ a: { 'step:save': saves }, b: { ...adds('one'), ...more } });
+  const fixture = await openFixture(t, { manifest: book() });
+  mkdirSync(fixture.paths.pki, { recursive: true });
+  assert.deepEqual([await run(fixture), await run(fixture)], [['one done', 'save done'], []]);
+  fixture.runner.setManifest(book(adds('two')));
+  assert.deepEqual([await run(fixture), await run(fixture)], [['one proven', 'two done', 'save done'], []]);
+});
+
 async function installed(t: TestContext) {
   const n1: { id?: string } = { id: 'first' };
   const adapt = (machine: Machine) => withFacts(machine, () => identified(n1.id));

@@ -2,6 +2,7 @@
 
 import { KfsError } from '../../../base/errors.ts';
 import type { Step } from '../../book/manifest.ts';
+import { isGood } from '../../events.ts';
 import { newVersionRefusal } from '../attempt/new-version.ts';
 import { endOfOthersLeft } from '../attempt/resume.ts';
 import { newRunId, runCell } from '../attempt/run-cell.ts';
@@ -97,6 +98,20 @@ export async function runSeries(
     for (const { step } of group)
       if (!options.signal?.aborted) await options.ended?.(step.id, options.signal);
     if (settings.refreshPlan()) queued = after(core, group.at(-1)!.step, selection);
+  }
+  // A backup of the keys or the mirror lacks what the steps below it have added since.
+  isFinished = false;
+  const looksBack = options.mode === 'run' && !options.prove && !options.twice;
+  for (const planned of looksBack ? expand(core.book, core.cells(), selection) : []) {
+    const { step } = planned;
+    if (!step.later || step.turn !== undefined) continue;
+    if (options.signal?.aborted || !results.every(({ outcome }) => isGood(outcome))) break;
+    const outdated = results.filter(one => one.step === step.id && isOvertaken(core, step, one.subject));
+    for (const result of outdated) {
+      results.splice(results.indexOf(result), 1);
+      ended.delete(keyOf(result));
+    }
+    await untilAborted(sideBySide(work, { ...planned, subjects: outdated.map(({ subject }) => subject) }));
   }
   // A copy: what goes on after an abort is not part of the answer.
   return options.mode === 'check' ? inBookOrder(core, results) : [...results];

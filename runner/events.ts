@@ -115,6 +115,8 @@ export interface MachineSeen extends Common {
   /** Contents of /etc/machine-id. */
   identity: string;
   bootId: string;
+  /** In MiB. */
+  memory?: number | undefined;
 }
 
 export type RunEvent =

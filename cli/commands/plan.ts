@@ -7,6 +7,7 @@ import { environmentFor, renderEnv } from '../../cluster/plan/environment.ts';
 import { parseFinishablePlan } from '../../cluster/plan/finishable.ts';
 import { formatIssue } from '../../cluster/plan/issue.ts';
 import { loadPlan, loadPlanIfAny, PlanError, type PlanIssue, readPlanText } from '../../cluster/plan/load.ts';
+import { describeNeeds, needsOf, shortagesOf } from '../../cluster/plan/needs.ts';
 import type { Plan } from '../../cluster/plan/plan.ts';
 import { renderState } from '../../cluster/plan/render.ts';
 import { planJsonSchema } from '../../cluster/plan/schema.ts';
@@ -94,7 +95,7 @@ const MACHINE_HEAD = ['machine', 'address', 'MAC', 'roles', 'system disk', 'data
 function registerCheck(parent: Command): void {
   parent
     .command('check')
-    .description("list the plan's problems, each with its line and what to do")
+    .description("list the plan's problems, each with its line and what to do, and the memory that it needs")
     .addHelpText(
       'after',
       "\nExit codes:\n  0    the plan is valid\n  1    the plan has a problem\n  3    there's no plan",
@@ -104,12 +105,13 @@ function registerCheck(parent: Command): void {
       const text = readPlanText(paths.plan);
       const { plan, issues } = parseFinishablePlan(text, paths.plan);
       assertOwnPlan(paths, plan);
-      const warnings = plan ? planWarnings(plan, text, paths.plan) : [];
+      const warnings = plan ? planWarnings(plan, text, paths.plan, shortagesOf(plan, paths)) : [];
       if (json)
         printJson({
           ok: issues.length === 0,
           file: paths.plan,
           issues,
+          ...(plan && { needsMiB: needsOf(plan) }),
           ...(warnings.length > 0 && { warnings }),
         });
       else if (warnings.length > 0)
@@ -120,6 +122,7 @@ function registerCheck(parent: Command): void {
         print(
           `${paint('green', '✔')} ${paths.plan}: ${count(plan.machines.length, 'machine')}, no problems\n`,
         );
+      if (plan && !json) print(`${describeNeeds(needsOf(plan))}\n`);
       if (plan) return;
       if (!json) throw new PlanError(paths.plan, issues as PlanIssue[]);
       process.exitCode = 1;

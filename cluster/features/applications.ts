@@ -120,6 +120,7 @@ export const applicationsFeature: Feature = {
       },
     ]),
   ),
+  need: () => ({ everyNode: 150, oneNode: 50 }),
   rules: [doorApart, rangeApart, namesApart, namespacesApart],
   variables: [
     variable(

@@ -141,6 +141,7 @@ export const gitopsFeature: Feature = {
       lines: 'gitops:\n  namespaces: [feeds]\n',
     },
   },
+  need: () => ({ oneNode: 200 }),
   rules: [needsApplications, namespacesApart],
   warnings: [homeOfRepository, plan => multicastName(plan.gitops?.repository, 'gitops', 'repository')],
   variables: [

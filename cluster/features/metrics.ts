@@ -65,6 +65,11 @@ export const metricsFeature: Feature = {
     next: 'add `metrics` to the plan',
     lines: 'metrics:\n  days: 30\n',
   },
+  need: ({ metrics = METRICS_DEFAULTS }) => ({
+    everyNode: 150,
+    oneNode: 250,
+    ceph: 2 * 1024 * metrics.gibibytes,
+  }),
   rules: [metricsRule, siteApart],
   variables: [
     variable('KFS_METRICS_DAYS', 'how many days of metrics and logs are kept', plan =>

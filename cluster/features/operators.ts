@@ -36,6 +36,7 @@ export const operatorsFeature: Feature = {
     next: 'add `operators: [cloudnative-pg]` to the plan',
     lines: 'operators: [cloudnative-pg]\n',
   },
+  need: () => ({ oneNode: 100 }),
   rules: [operatorsRule],
   namespaces: [{ names: /^cnpg-system$/, owner: 'the cluster', permits: [] }],
   alerts: {

@@ -82,6 +82,7 @@ export const publicCertificatesFeature: Feature = {
     next: 'add `applications.public` to the plan, or run `kfs lab acme`',
     lines: 'applications:\n  public: { domain: home.example.org, provider: cloudflare }\n',
   },
+  need: () => ({ oneNode: 64 }),
   rules: [publicDomainRule],
   warnings: [plan => multicastName(plan.applications?.public?.server, 'applications', 'public', 'server')],
   variables: [

@@ -17,12 +17,17 @@ export interface Feature {
   rules?: FeatureRule[];
   /** About a valid plan. */
   warnings?: ((plan: Plan) => Finding[])[];
+  /** What the chapter takes. The appendix *Times and sizes* says how to measure that. */
+  need?: (plan: Plan) => Need;
   variables?: ClusterVariable[];
   /** The first row that matches decides. */
   namespaces?: Reserved[];
   /** By the name of the test that the chapter adds to `kfs-status`. */
   alerts?: Record<string, AlertKind>;
 }
+
+/** In MiB: memory on every node, memory for pods that run once, and space in Ceph before replication. */
+export type Need = Partial<Record<'everyNode' | 'oneNode' | 'ceph', number>>;
 
 /** `reservedBy` names the owner of a namespace, if that doesn't permit this use. */
 export type FeatureRule = (

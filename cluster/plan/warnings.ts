@@ -7,11 +7,12 @@ import type { PlanIssue } from './issue.ts';
 import type { Plan } from './plan.ts';
 import type { Finding } from './rule.ts';
 
-export function planWarnings(plan: Plan, text: string, file: string): PlanIssue[] {
+export function planWarnings(plan: Plan, text: string, file: string, more: Finding[] = []): PlanIssue[] {
   const source = readSource(text, file);
   return [
     ...FEATURES.flatMap(({ warnings = [] }) => warnings.flatMap(warn => warn(plan))),
     ...droppedFields(source.data),
+    ...more,
   ].map(finding => ({
     ...finding,
     place: placeOf(source, finding.path),

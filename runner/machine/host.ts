@@ -38,13 +38,13 @@ export class HostMachine implements Machine {
   }
 
   async facts(signal?: AbortSignal): Promise<Facts> {
-    const [bootId = '', user = '', host = '', machineId = ''] = await ask(
+    const [bootId = '', memory, user = '', host = '', machineId = ''] = await ask(
       this.#carrier,
       'facts',
       'facts',
       signal,
     );
-    return { machineId, bootId, user, host };
+    return { machineId, bootId, memory: Number(memory), user, host };
   }
 
   lock(owner: string, signal?: AbortSignal): Promise<Lock> {

@@ -26,6 +26,8 @@ export interface Facts {
   /** Contents of /etc/machine-id, empty if there is none. */
   machineId: string;
   bootId: string;
+  /** In MiB. */
+  memory?: number;
   user: string;
   host: string;
 }

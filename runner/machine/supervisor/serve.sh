@@ -38,10 +38,11 @@ readonly SILENCE=90 # s without a word from the runner after which a channel end
 say() { printf '\001kfs %s\n' "$*" >&2; }
 
 serve_facts() {
-  local machine='' boot
+  local machine='' boot memory
   [[ -r /etc/machine-id ]] && read -r machine </etc/machine-id
   read -r boot </proc/sys/kernel/random/boot_id
-  say facts "$boot" "$(id -un)" "${HOSTNAME:-localhost}" "$machine"
+  read -r _ memory _ </proc/meminfo
+  say facts "$boot" "$((memory / 1024))" "$(id -un)" "${HOSTNAME:-localhost}" "$machine"
 }
 
 # The lock is held as long as its holder's channel lives and speaks. $1 is one line about the holder.

@@ -10,10 +10,17 @@ import { isSilence } from './look.ts';
 export async function see(core: Core, machine: Machine, signal?: AbortSignal): Promise<Facts> {
   const facts = await machine.facts(signal);
   const known = core.history.machine(machine.name);
-  const { machineId: identity, bootId } = facts;
+  const { machineId: identity, bootId, memory } = facts;
   const isNew = known?.identity !== identity || known.bootId !== bootId;
   if (identity !== '' && isNew && machine.name !== 'workstation') {
-    await core.emit({ type: 'machine.seen', at: Date.now(), machine: machine.name, identity, bootId });
+    await core.emit({
+      type: 'machine.seen',
+      at: Date.now(),
+      machine: machine.name,
+      identity,
+      bootId,
+      memory,
+    });
   }
   return facts;
 }

@@ -24,7 +24,7 @@ import { notFoundPage } from './components/site/not-found.ts';
 import { openedPorts } from './components/site/opened-ports.ts';
 import { shownOutline } from './components/site/outline.ts';
 import { fieldsOf } from './components/site/plan-fields.ts';
-import { siteSettings } from './components/site/settings.ts';
+import { normalBase, siteSettings } from './components/site/settings.ts';
 import { sidebarOf } from './components/site/sidebar.ts';
 import { startPage } from './components/site/start-page.ts';
 import { tables } from './components/site/tables.ts';
@@ -68,6 +68,18 @@ const shown = {
   ),
 };
 const hasPage = name => existsSync(join(site.docs, name));
+const ways = {
+  pages: outline.parts
+    .flatMap(part => part.chapters)
+    .flatMap(({ pages, ...chapter }) =>
+      [chapter, ...pages]
+        .filter(({ written }) => written)
+        .map(({ slug, title }) => ({ slug, title, chapter: chapter.slug, number: chapter.number })),
+    ),
+  routes: shown.routes.map(({ name, title, pages, ending }) => ({ name, title, pages, ending })),
+  chooser: hasPage('outline.mdx') ? 'outline/' : '',
+};
+const address = outline.site && new URL(outline.site);
 const override = name => `./components/overrides/${name}.astro`;
 
 export default defineConfig({
@@ -75,6 +87,8 @@ export default defineConfig({
   publicDir: join(site.book, 'public'),
   outDir: site.out,
   cacheDir: site.cache,
+  // For the sitemap and canonical links, if this build is the one at that address.
+  site: address && normalBase(address.pathname) === site.base ? address.origin : undefined,
   base: site.base,
   trailingSlash: 'always',
   markdown: {
@@ -134,7 +148,7 @@ export default defineConfig({
   vite: {
     // As a constant, it keeps the cluster's code out of other books' scripts.
     define: { 'import.meta.env.KFS_CLUSTER': JSON.stringify(isCluster) },
-    plugins: [bookModule(shown), bookImports(site)],
+    plugins: [bookModule(shown), bookModule({ ways }, 'virtual:ways'), bookImports(site)],
     build: {
       rolldownOptions: {
         onLog(level, log, handler) {

@@ -101,6 +101,10 @@ test('without the runner, the page plays the recording of a real run', async ({ 
   await captions.getByRole('button', { name: 'NotReady' }).click();
   await expect(captions.getByText('toleration')).toBeVisible();
   await expect(page.locator('.cluster-machine', { hasText: 'NotReady' })).toHaveCount(1);
+  const left = await position.inputValue();
+  await page.goto(`${runner.origin}/basics/files/`);
+  await page.goBack();
+  await expect(position).toHaveValue(left);
   await position.press('End');
   await expect(page.getByRole('region', { name: 'What has happened' })).toContainText(changes.at(-1)!.text);
   await page.getByRole('button', { name: 'Play again' }).click();

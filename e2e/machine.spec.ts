@@ -38,6 +38,13 @@ test('without a runner, a recorded machine can be searched, and followed by link
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
 });
 
+test('an address that names no item is searched for', async ({ page, runner }) => {
+  await page.goto(`${runner.origin}/machine/#/etc/nope.conf`);
+  await expect(details(page)).toContainText(/Nothing among .* matches/);
+  await page.goto(`${runner.origin}/machine/#port 6443`);
+  await expect(title(page)).toHaveText(':6443/tcp');
+});
+
 test('with a runner, the page and the command find the same work by hand, and names stay text', async ({
   page,
   runner,

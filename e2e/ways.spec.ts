@@ -59,6 +59,9 @@ test('troubleshooting is folded, and its filter takes words or a pasted message'
     await page.getByRole('searchbox').fill(query);
     await expect(rows).toHaveText([/Buy a larger one/]);
   }
+  await page.goto(`${runner.origin}/basics/files/`);
+  await page.goBack();
+  await expect(rows).toHaveText([/Buy a larger one/]);
   await expectAccessible(page);
   await page.getByRole('searchbox').fill('dachshund');
   await expect(page.locator('trouble-filter').getByRole('status')).toContainText('No entry matches');

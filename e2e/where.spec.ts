@@ -22,7 +22,7 @@ test('before the first step, the cover says Begin, and a chapter for machines sa
   await expect(page.getByRole('grid')).toHaveCount(0);
   await page.goto(`${runner.origin}/`);
   await expect(page.locator('kfs-continue .how-far')).toBeAttached();
-  await expect(page.getByRole('link', { name: 'Begin: Files' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Begin: The short way' })).toBeVisible();
 });
 
 test('the cover, Progress, and kfs status lead to the same next step', async ({ page, runner }) => {

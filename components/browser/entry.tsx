@@ -1,6 +1,6 @@
 /**
- * Loaded by every page. With a runner behind it, the page's steps come alive; without one nothing is added and
- * nothing is asked of anyone.
+ * Loaded by every page. With a runner behind it, the page's steps come alive; without one it follows the
+ * reader's route, and nothing is asked of anyone.
  */
 import { effect } from '@preact/signals';
 import { type FunctionComponent, render } from 'preact';
@@ -8,6 +8,8 @@ import { Chapter } from './chapter.tsx';
 import { watchFolds } from './folds.tsx';
 import { Connection, callDock, dockCall, Pages } from './header.tsx';
 import { Notices } from './notices.tsx';
+import { followReader } from './reading/page.tsx';
+import { hasRunner } from './reading/reader.ts';
 import { Ring } from './ring.tsx';
 import { connect, linkState, store } from './runner.ts';
 import { followSeries } from './series.tsx';
@@ -36,16 +38,22 @@ function start(): void {
   addEventListener('hashchange', () => hasTokenInAddress() && location.reload());
   const token = takeToken();
   const root = document.documentElement;
-  if (!token) {
-    delete root.dataset.runner;
-    return;
-  }
-  root.dataset.runner = 'on';
+  hasRunner.value = token !== null;
+  effect(() => {
+    if (hasRunner.value) root.dataset.runner = 'on';
+    else delete root.dataset.runner;
+  });
+  followReader();
+  for (const host of all('kfs-continue'))
+    void import('./cover.tsx').then(({ addProgress }) => addProgress(host));
+  for (const host of all('kfs-routes [data-route]'))
+    void import('./cover.tsx').then(({ addChoice }) => addChoice(host));
+  if (!token) return;
   effect(() => {
     // Some other program has this address now: the page is a book again.
     if (linkState.value !== 'no-runner') return;
     dropToken(token);
-    delete root.dataset.runner;
+    hasRunner.value = false;
   });
   connect(token);
   addViews(token);
@@ -84,10 +92,6 @@ function addViews(token: string): void {
   for (const step of all('kfs-step:not(kfs-exercise *)')) addControls(step);
   for (const host of all('kfs-exercise'))
     void import('./exercise.tsx').then(({ addPanel }) => addPanel(host));
-  for (const host of all('kfs-continue'))
-    void import('./cover.tsx').then(({ addProgress }) => addProgress(host));
-  for (const host of all('kfs-routes [data-route]'))
-    void import('./cover.tsx').then(({ addChoice }) => addChoice(host));
   for (const [tag, load] of Object.entries(VIEWS))
     for (const host of all(tag)) void load().then(({ default: View }) => render(<View />, host));
 }

@@ -15,8 +15,10 @@ function revealTarget(): void {
 
 /** For a hit of the book's search, which may be on this page or on the next one. */
 export function revealWords(words: string[]): void {
-  sessionStorage.setItem(FOUND, JSON.stringify(words));
   openFoldsWith(words);
+  try {
+    sessionStorage.setItem(FOUND, JSON.stringify(words));
+  } catch {}
 }
 
 function openFoldsWith(words: string[]): void {
@@ -28,8 +30,10 @@ function openFoldsWith(words: string[]): void {
 addEventListener('hashchange', revealTarget);
 addEventListener('load', () => {
   revealTarget();
-  openFoldsWith(JSON.parse(sessionStorage.getItem(FOUND) ?? '[]'));
-  sessionStorage.removeItem(FOUND);
+  try {
+    openFoldsWith(JSON.parse(sessionStorage.getItem(FOUND) ?? '[]'));
+    sessionStorage.removeItem(FOUND);
+  } catch {}
 });
 
 // The browser's search scrolls a folded line of code to show the match in it.

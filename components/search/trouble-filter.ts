@@ -1,6 +1,7 @@
 /** The filter on the page Troubleshooting. It shows the rows that quote a pasted message, or else those with all its words. */
 import { matchTroubles } from '../../runner/book/match-troubles.ts';
 import { h, setText } from '../browser/dom.ts';
+import { keptForBack } from '../browser/kept-for-back.ts';
 import { loadTroubles } from './load-troubles.ts';
 
 const BASE = import.meta.env.BASE_URL.replace(/\/*$/, '/');
@@ -15,6 +16,8 @@ class TroubleFilter extends HTMLElement {
 
   connectedCallback(): void {
     this.#input.addEventListener('input', () => void this.#filter());
+    this.#input.value = keptForBack('filter', () => this.#input.value) ?? this.#input.value;
+    if (this.#input.value) void this.#filter();
     // A link to a row must find it.
     addEventListener('hashchange', () => {
       if (this.#input.value === '') return;

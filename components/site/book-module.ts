@@ -1,14 +1,13 @@
-/** `virtual:book`: the book as data, for components: see `virtual.d.ts` for what there is. */
+/** `virtual:book`: the book as data, for components: see `virtual.d.ts` for what there is. The browser gets only `virtual:ways`. */
 import type { Plugin } from 'vite';
 
-export function bookModule(exports: Record<string, unknown>): Plugin {
-  const id = 'virtual:book';
+export function bookModule(exports: Record<string, unknown>, id = 'virtual:book'): Plugin {
   const code = Object.entries(exports)
     .map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};`)
     .join('\n');
   return {
-    name: 'book-module',
-    resolveId: { filter: { id: /^virtual:book$/ }, handler: () => `\0${id}` },
-    load: { filter: { id: /^\0virtual:book$/ }, handler: () => code },
+    name: id,
+    resolveId: { filter: { id: new RegExp(`^${id}$`) }, handler: () => `\0${id}` },
+    load: { filter: { id: new RegExp(`^\0${id}$`) }, handler: () => code },
   };
 }

@@ -28,7 +28,7 @@ let browser: Browser | undefined;
 let pages: string[] = [];
 
 before(async () => {
-  await publishSite({ book: CHECKOUT, base: BASE, out: site });
+  await publishSite({ book: CHECKOUT, base: BASE, site: `https://book.example${BASE}`, out: site });
   server = createServer(serveFile).listen(0, '127.0.0.1');
   await new Promise(listening => server.once('listening', listening));
   origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -115,7 +115,15 @@ test('the cover shows the version, a step with its recorded output, and a pictur
   const html = readFileSync(join(site, 'index.html'), 'utf8');
   assert.match(html, /<span[^>]*>Kubernetes 1\.\d+\.\d+</);
   assert.match(html, /<samp[^>]*>kube-apiserver: OK/);
-  assert.ok(fileOf(/property="og:image" content="([^"]*)"/.exec(html)?.[1] ?? ''));
+  assert.ok(fileOf(/property="og:image" content="https:\/\/book\.example([^"]*)"/.exec(html)?.[1] ?? ''));
+});
+
+test('with its address, the site has a sitemap and canonical links', () => {
+  const page = `https://book.example${BASE}before/rules/`;
+  assert.ok(readFileSync(join(site, 'sitemap-0.xml'), 'utf8').includes(`<loc>${page}</loc>`));
+  assert.ok(
+    readFileSync(join(site, 'before/rules/index.html'), 'utf8').includes(`rel="canonical" href="${page}"`),
+  );
 });
 
 test('recorded output keeps its indentation', () =>

@@ -1,6 +1,7 @@
 /** Plays what `kfs health --record` wrote, with the same view as the live page. */
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Recording } from '../../../cluster/services/messages.ts';
+import { keptForBack } from '../kept-for-back.ts';
 import { Button, Select } from '../ui.tsx';
 import { captionsOf } from './captions.ts';
 import { momentOf } from './moments.ts';
@@ -37,9 +38,14 @@ function Player({ recording, base }: { recording: Recording; base: string }) {
   const start = recording.first.at;
   const length = Math.ceil(((recording.frames.at(-1)?.at ?? start) - start) / 1000);
   const captions = useMemo(() => captionsOf(recording), []);
-  const [seconds, setSeconds] = useState(0);
+  const shown = useRef(0);
+  const kept = useMemo(() => keptForBack('recording', () => String(shown.current)), []);
+  const [seconds, setSeconds] = useState(Number(kept ?? 0));
+  shown.current = seconds;
   const [speed, setSpeed] = useState('4');
-  const [isPaused, setPaused] = useState(matchMedia('(prefers-reduced-motion: reduce)').matches);
+  const [isPaused, setPaused] = useState(
+    kept !== undefined || matchMedia('(prefers-reduced-motion: reduce)').matches,
+  );
   const isPlaying = !isPaused && seconds < length;
   useEffect(() => {
     const tick = () =>

@@ -22,6 +22,9 @@ const EXAMPLES = [
 ];
 const MOST_FINDINGS = 12;
 
+const typedInAddress = (): string =>
+  new URLSearchParams(`id=${location.hash.slice(1).replace(/[+&]/g, encodeURIComponent)}`).get('id') ?? '';
+
 export class Explorer {
   readonly element = h('div', { class: 'machine-explorer', hidden: true });
   readonly #base: string;
@@ -88,6 +91,7 @@ export class Explorer {
     const addressed = this.#addressed();
     this.element.dataset.pane = addressed ? 'details' : 'tree';
     this.#select(addressed ?? findings[0]?.name ?? examples[0]?.name ?? this.#nodes[0]?.id ?? '');
+    if (!addressed) this.#searchAddress();
   }
 
   #drawVerdict(
@@ -145,12 +149,19 @@ export class Explorer {
     const machine = this.#machine;
     if (!machine || location.hash.length < 2) return undefined;
     const exact = machine.items.find(({ name }) => hashOf(name) === location.hash);
-    const typed =
-      new URLSearchParams(`id=${location.hash.slice(1).replace(/[+&]/g, encodeURIComponent)}`).get('id') ??
-      '';
+    const typed = typedInAddress();
     return (
       exact?.name ?? pathTo(treeOf(machine.items), typed).at(-1)?.id ?? itemsNamed(machine, typed)[0]?.name
     );
+  }
+
+  /** What the address names isn't an item, so the search says what comes near, or that nothing does. */
+  #searchAddress(): void {
+    const typed = typedInAddress();
+    if (!typed || !this.#machine || document.getElementById(typed)) return;
+    this.#query.value = typed.replace(/^port /i, ':');
+    this.element.dataset.pane = 'tree';
+    this.#filter();
   }
 
   #choose(id: string, opens: boolean): void {
@@ -160,7 +171,7 @@ export class Explorer {
   }
 
   #open(id: string | undefined): void {
-    if (id === undefined) return void (location.hash === '' && this.#showTree());
+    if (id === undefined) return void (location.hash === '' ? this.#showTree() : this.#searchAddress());
     this.#select(id);
     this.#showDetails();
   }

@@ -1,5 +1,6 @@
 /** Replaces the still picture of a recorded trace with the player. It works without a runner. */
 import type { Trace } from '../../../cluster/services/messages.ts';
+import { keptForBack } from '../kept-for-back.ts';
 import { TracePlayer } from './player.ts';
 
 class KfsTrace extends HTMLElement {
@@ -9,10 +10,9 @@ class KfsTrace extends HTMLElement {
     const player = new TracePlayer(JSON.parse(this.dataset.links!));
     this.append(player.element);
     // A recording with a stopped component begins where it differs from the first one.
-    player.show(
-      trace,
-      trace.events.findIndex(({ kind }) => kind === 'stopped'),
-    );
+    const stopped = trace.events.findIndex(({ kind }) => kind === 'stopped');
+    const name = `trace ${[...document.querySelectorAll('kfs-trace')].indexOf(this)}`;
+    player.show(trace, Number(keptForBack(name, () => String(player.at)) ?? stopped));
   }
 }
 

@@ -63,6 +63,10 @@ export class TracePlayer {
     this.#moveTo(at);
   }
 
+  get at(): number {
+    return this.#at;
+  }
+
   #button(name: string, onclick: () => void): HTMLButtonElement {
     return h('button', { type: 'button', class: 'kfs-button', onclick }, name);
   }

@@ -1,0 +1,3 @@
+declare module 'virtual:ways' {
+  export const ways: import('./way.ts').Ways;
+}

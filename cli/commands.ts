@@ -28,6 +28,7 @@ const GROUPS = {
   },
   'Operate the cluster:': {
     shell: "open a shell with kubectl and the book's other commands",
+    app: 'add or remove one of your applications',
     kubeconfig: 'write a kubeconfig for yourself, or for somebody else',
     backup: "list, start, and check the cluster's backups",
     restore: 'restore a file, PVC, database, namespace, etcd, or the cluster',

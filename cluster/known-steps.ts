@@ -60,6 +60,13 @@ export const STEPS = {
     rollBack: 'upgrade-os-back',
     boot: 'upgrade-os-try',
   },
+  /** An application needs this step of each feature that it uses. */
+  app: {
+    applications: 'apps-names',
+    operators: 'operators-install',
+    gitops: 'gitops-source',
+    clone: 'gitops-repository',
+  },
   backup: { keys: 'backup-keys' },
   shutdown: { unit: 'shutdown-unit' },
   /** From each of these steps on, `kfs health` expects that part of the cluster. */

@@ -119,6 +119,9 @@ parts:
           - slug: plan
             title: The plan
             ends: The plan is valid.
+          - slug: hardware-depth
+            title: Hardware and the plan in depth
+            ends: You know which machines and disks work, and how to describe them.
           - slug: software
             title: Building the software
             ends: The cluster's binaries have the expected digests.
@@ -135,6 +138,9 @@ parts:
           - slug: trust-backup
             title: Back up the keys
             ends: Your keys are backed up, and the root key is offline.
+          - slug: trust-depth
+            title: The PKI in depth
+            ends: You know the limits of your certificates, and how to renew or replace them.
       - slug: operating-system
         title: The operating system
         ends: Your first machine is reachable over ssh, with the host key that you created.
@@ -142,10 +148,9 @@ parts:
           - slug: os-config
             title: Install the machine
             ends: The machine is installed, and presents the host key that you pinned.
-          - slug: os-refusals
-            title: Test the hardening
-            under: Drills
-            ends: The machine comes back from a reboot with the same settings.
+          - slug: os-depth
+            title: The operating system in depth
+            ends: You know what the image contains, and how the installer protects your disks.
           - slug: os-network
             title: Install over the network
             ends: You know how to install machines without a USB stick.
@@ -155,10 +160,10 @@ parts:
         pages:
           - slug: etcd-data
             title: Using etcdctl
-            ends: Your data survives a power failure.
-          - slug: etcd-members
-            title: Add etcd members
-            ends: Three members replicate your data.
+            ends: You have written a key, and saved a snapshot.
+          - slug: etcd-depth
+            title: etcd in depth
+            ends: Your data survives a restore and a power failure.
           - slug: etcd-exercises
             title: "Exercises: etcd"
             ends: You have diagnosed and fixed two failures.

@@ -10,7 +10,7 @@ export const PAGES = {
   joining: link('Zero-touch PXE installation', 'many-machines/zero-touch', 'if-the-machine-doesnt-join'),
   renew: link('Renewing certificates', 'living-with-it/renewal'),
   backup: { title: 'Back up the keys', path: 'one-machine/trust-backup/' },
-  firewall: link('The firewall', 'one-machine/os-refusals', 'the-firewall'),
+  firewall: link('The firewall', 'one-machine/os-depth', 'the-firewall'),
   etcd: link('Bootstrap etcd', 'one-machine/etcd'),
   base: link('Base services', 'one-machine/base-services'),
   containers: link('runc and containerd', 'one-machine/base-containers'),

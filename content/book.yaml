@@ -95,7 +95,7 @@ parts:
     chapters:
       - slug: rules
         title: Rules of engagement
-        ends: You know who this book is for, which rules it follows, and when another tool is better.
+        ends: You know who this book is for, and which rules it follows.
       - slug: how-to-read
         title: How to read and run this book
         ends: You have run your first step and seen how the book proves it.
@@ -198,6 +198,9 @@ parts:
             ends: The first pool is active and clean.
           - slug: ceph-block-device
             title: RBD and CephFS
+            ends: Both kinds of storage are mounted, and Ceph is healthy.
+          - slug: ceph-depth
+            title: Ceph in depth
             ends: Your data survives a power failure.
           - slug: ceph-exercises
             title: "Exercises: Ceph"

@@ -132,7 +132,7 @@ const remove = (name: string, yes: boolean, context: Globals): Promise<void> =>
     );
     if (!yes) await confirm(name, context);
     assertFinished(await run(), `removing ${name}`);
-    const undo = `kfs restore namespace ${name} && kfs app add ${name}`;
+    const undo = `kfs app add ${name} && kfs restore namespace ${name}`;
     printLine(context, { name, sites, claims }, `\nremoved ${name}. To bring it back: ${undo}`);
   });
 

@@ -7,7 +7,7 @@ import type { Draft } from './rule.ts';
 const RESERVED: Reserved[] = [
   { names: /^(kube-.*|default|storage|kfs-people)$/, owner: 'the cluster', permits: [] },
   {
-    names: /^kfs-(debugging|first-week|refusals|balancer|token|database|restore)$/,
+    names: /^kfs-(debugging|first-week|refusals|balancer|database|restore)$/,
     owner: "the book's steps",
     permits: [],
   },

@@ -52,7 +52,7 @@ routes:
     lessons:
       [one-machine/prerequisites, one-machine/plan, one-machine/roots-of-trust, one-machine/trust-certificates,
        one-machine/operating-system, one-machine/os-config, one-machine/etcd, one-machine/etcd-data,
-       one-machine/base-containers, one-machine/control-plane, one-machine/control-access, one-machine/control-managers,
+       one-machine/base-containers, one-machine/base-registry, one-machine/control-plane, one-machine/control-access, one-machine/control-managers,
        one-machine/node, one-machine/node-joining, one-machine/node-pod-network, one-machine/node-kubelet,
        one-machine/node-services, one-machine/node-proof, one-machine/node-exercises]
     ending: &trace
@@ -73,7 +73,7 @@ routes:
       [before, one-machine, one-machine/hardware, living-with-it/backups, living-with-it/restoring, living-with-it/alerts,
        living-with-it/applications, living-with-it/restoring-etcd, living-with-it/restoring-everything,
        living-with-it/renewal, living-with-it/shutdown, living-with-it/upgrades, living-with-it/the-year]
-    without: [many-machines/scale-out-gone, many-machines/zero-touch-away, living-with-it/applications-conformance]
+    without: [one-machine/proof-conformance, many-machines/scale-out-gone, many-machines/zero-touch-away, living-with-it/applications-conformance]
     needs: [backup, alerts]
     lessons: [one-machine/proof-debugging, living-with-it/applications-news]
   - name: everything
@@ -280,6 +280,12 @@ parts:
           - slug: storage-move
             title: Migrate a PVC
             ends: The database has moved to a block device with its data.
+          - slug: storage-depth
+            title: Volumes in depth
+            ends: You have tested a shared volume's quota, snapshot, and reclaim policy.
+          - slug: storage-driver-depth
+            title: The CSI driver in depth
+            ends: You know how locks and fencing prevent two writers.
           - slug: storage-exercises
             title: "Exercises: storage"
             ends: You have found and fixed a storage problem.
@@ -300,7 +306,10 @@ parts:
             ends: Everything recovers after a power failure.
           - slug: proof-first-week
             title: Running everyday workloads
-            ends: Ordinary applications run, and you know how to allow what the cluster rejects.
+            ends: You can mount a NAS, and know how to allow what the cluster rejects.
+          - slug: proof-depth
+            title: Measure and test your limits
+            ends: You know how fast a pod starts, and how much memory the cluster needs.
           - slug: proof-examples
             title: Remove the examples
             ends: You know how to remove everything that only served the lessons.

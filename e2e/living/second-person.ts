@@ -151,6 +151,11 @@ async function keepsToItsSites({ kfs, holderOf, admin, domain }: Scene): Promise
   );
   await expect(ingress(`--rule=hello.${domain}/a\`b*=hello:80`), /plain paths/);
   await expect(holderOf('site')('auth can-i create httproutes.gateway.networking.k8s.io'), /^no$/m);
+  for (const kind of ['httproutes', 'storageclasses'])
+    await eventually(
+      () => holderOf('site')('auth can-i --list'),
+      RegExp(`^${kind}\\S* .*\\[get list watch]`, 'm'),
+    );
   await admin(`annotate --overwrite namespace ${SITE} kfs/hosts=former`);
   await expect(kfs('--list'), RegExp(`the plan has other sites for ${SITE}`));
   await expect(kfs(`--revoke|ZOË TEST|-n|${SITE}`), OK);

@@ -56,3 +56,20 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata: { name: shared-namespaces-issue-no-tokens }
 spec: { policyName: shared-namespaces-issue-no-tokens, validationActions: [Deny] }
+---
+# The role `view` lacks the namespace's routes, and no RoleBinding can grant the StorageClasses.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: { name: "kfs:view-routes", labels: { rbac.authorization.k8s.io/aggregate-to-view: "true" } }
+rules: [{ apiGroups: [gateway.networking.k8s.io], resources: [httproutes], verbs: [get, list, watch] }]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: { name: "kfs:people" }
+rules: [{ apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [get, list, watch] }]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: { name: "kfs:people" }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "kfs:people" }
+subjects: [{ apiGroup: rbac.authorization.k8s.io, kind: Group, name: "system:serviceaccounts:kfs-people" }]

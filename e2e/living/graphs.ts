@@ -21,17 +21,22 @@ export function asViewer<T>(paths: StatePaths, visit: (page: Page) => Promise<T>
 /** The legend of each ready-made graph, by its title. Rejects if one stays empty. */
 export async function legends(page: Page): Promise<Record<string, string[]>> {
   await page.goto('/vmui/#/dashboards');
-  await page.locator('.vm-predefined-panel').first().waitFor();
+  const tabs = page.locator('.vm-predefined-panels-tabs__tab');
+  await tabs.first().waitFor();
   const found: Record<string, string[]> = {};
-  for (const panel of await page.locator('.vm-predefined-panel').all()) {
-    await panel.scrollIntoViewIfNeeded();
-    const title = await panel.locator('h3').innerText();
-    await panel
-      .locator(SERIES)
-      .first()
-      .waitFor()
-      .catch(cause => Promise.reject(new Error(`the graph "${title}" has no data`, { cause })));
-    found[title] = await panel.locator(SERIES).allInnerTexts();
+  for (const tab of await tabs.all()) {
+    await tab.click();
+    await page.locator('.vm-predefined-panel').first().waitFor();
+    for (const panel of await page.locator('.vm-predefined-panel').all()) {
+      await panel.scrollIntoViewIfNeeded();
+      const title = await panel.locator('h3').innerText();
+      await panel
+        .locator(SERIES)
+        .first()
+        .waitFor()
+        .catch(cause => Promise.reject(new Error(`the graph "${title}" has no data`, { cause })));
+      found[title] = await panel.locator(SERIES).allInnerTexts();
+    }
   }
   return found;
 }

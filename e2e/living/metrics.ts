@@ -4,7 +4,7 @@ import type { StatePaths } from '../../runner/state.ts';
 import { asViewer, graph, legends, search } from './graphs.ts';
 import type { TestCluster } from './trials.ts';
 
-const GRAPHS = 14;
+const GRAPHS = 22;
 const MEMORY_GOAL_MIB = 400;
 
 /** A line may be this much older than the power cut, and still be lost with the memory of the server's machine. */

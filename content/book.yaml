@@ -71,7 +71,7 @@ routes:
     about: One machine with a real application, nightly backups, alerts, certificate renewal, upgrades, and disaster recovery.
     has:
       [before, one-machine, one-machine/hardware, living-with-it/backups, living-with-it/restoring, living-with-it/alerts,
-       living-with-it/applications, living-with-it/restoring-etcd, living-with-it/restoring-everything,
+       living-with-it/applications, living-with-it/applications-own, living-with-it/restoring-etcd, living-with-it/restoring-everything,
        living-with-it/renewal, living-with-it/shutdown, living-with-it/upgrades, living-with-it/the-year]
     without: [one-machine/proof-conformance, many-machines/scale-out-gone, many-machines/zero-touch-away, living-with-it/applications-conformance]
     needs: [backup, alerts]
@@ -377,8 +377,8 @@ parts:
             title: DNS and TLS for your devices
             ends: Your devices resolve your sites' names, and trust your CA for one domain.
           - slug: applications-own
-            title: Deploy your own image
-            ends: Your own image runs as a website.
+            title: Deploy your own application
+            ends: One command has given your own image a site, a volume, and a database.
           - slug: applications-news
             title: Miniflux and PostgreSQL
             ends: You have logged in to Miniflux.

@@ -85,7 +85,7 @@ export interface RunChecked extends OfRun {
 export interface RunHands extends OfRun {
   type: 'run.hands';
   state: 'waiting' | 'done';
-  /** `reader` or the driver's name, once done. */
+  /** The driver's name if it has one, and otherwise `reader` once done. */
   by?: string;
 }
 export interface RunRebooting extends OfRun {

@@ -145,11 +145,17 @@ test('a person who says done too early is contradicted by the check', async t =>
 });
 
 test('a power driver does what a person would, and is named in the record', async t => {
-  const power = () => ({ name: 'lab', perform: async (): Promise<void> => fixture.touch('on', 'n1') });
+  let meanwhile: string | undefined;
+  const perform = async (): Promise<void> => {
+    meanwhile = fixture.runner.cell('power', 'n1')?.status;
+    fixture.touch('on', 'n1');
+  };
+  const power = () => ({ name: 'lab', perform });
   const words = { 'step:power': { on: 'first', handsMs: 1, check: 'test -e on\n' } };
   const fixture = await openSteps(t, words, { plan: testPlan(['etcd']), power });
   assert.equal((await fixture.run('power', 'n1')).outcome, 'done');
   assert.equal((await fixture.event('run.hands', ({ state }) => state === 'done')).by, 'lab');
+  assert.equal(meanwhile, 'running');
 });
 
 test('a power driver that cannot is a failure with its reason', async t => {

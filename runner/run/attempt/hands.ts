@@ -21,7 +21,8 @@ export async function waitForHands(
   });
   const over = new AbortController();
   try {
-    if (!waiting) await core.emit({ type: 'run.hands', at: Date.now(), run, state: 'waiting' });
+    if (!waiting)
+      await core.emit({ type: 'run.hands', at: Date.now(), run, state: 'waiting', by: driver?.name });
     const work = driver
       ? driver.perform(active.step, active.subject, active.signal).then(() => driver.name)
       : Promise.race([reader.promise, seenDone(active, AbortSignal.any([active.signal, over.signal]))]);

@@ -231,8 +231,9 @@ export class Cells {
   #status(step: Step, subject: string, folded: Folded): Pick<Cell, 'status' | 'reason'> {
     const { current, settled, reason } = folded;
     if (current) {
-      const waits = current.hands.at(-1)?.state === 'waiting';
-      if (waits) return { status: 'hands', reason: 'waiting for you' };
+      const { state, by } = current.hands.at(-1) ?? {};
+      if (state === 'waiting' && by) return { status: 'running', reason: `the ${by} does this` };
+      if (state === 'waiting') return { status: 'hands', reason: 'waiting for you' };
       return {
         status: 'running',
         reason: current.started.mode === 'check' ? 'the check is running' : 'running',

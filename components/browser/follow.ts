@@ -2,8 +2,10 @@
  * Following one output by offset, over every loss of the connection: what was shown is acknowledged, what is
  * new is asked for from the last byte on. It starts nothing, ever.
  */
+
 import type { Question, Replies } from '../../cluster/services/messages.ts';
-import { ACK_EVERY, type ClientMessage, MAX_INPUT, type Size } from '../../runner/protocol/messages.ts';
+import { MAX_INPUT } from '../../runner/protocol/frames.ts';
+import { ACK_EVERY, type ClientMessage, type Size } from '../../runner/protocol/messages.ts';
 
 /** `began`: this page has started it, and is its terminal from the first byte on. */
 export type Followed = ({ run: string; last?: number } | { shell: number }) & { began?: boolean };

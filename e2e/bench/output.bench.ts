@@ -1,9 +1,14 @@
 /** 100 MB of output: a step's through journal and page, and a terminal's through the page, beside WeTTY's. */
+
+import assert from 'node:assert/strict';
+import { hash } from 'node:crypto';
 import { cannotRunSshd } from '../../runner/machine/testing/sshd.ts';
-import { alternately, median, notRun, print, printLoad } from './support/figures.ts';
-import type { Page } from './support/page.ts';
-import { FLOOD, floodCommand, floodDigest, RIG_BOOK } from './support/rig.ts';
-import { Testbed } from './support/testbed.ts';
+import { ACK_EVERY, type Replies } from '../../runner/protocol/messages.ts';
+import { runMessage } from '../../runner/server/testing/server-fixture.ts';
+import { addressOf, Visitor } from '../../runner/server/testing/visitor.ts';
+import { alternately, median, notRun, print, printLoad, timed } from './support/figures.ts';
+import { FLOOD, floodCommand, RIG_BOOK } from './support/rig.ts';
+import { openTestbed } from './support/testbed.ts';
 import { cannotGetWetty, Wetty } from './support/wetty.ts';
 
 const TITLE = '100 MB of output over ssh';
@@ -14,35 +19,50 @@ const WAYS = {
 };
 const megabytes = FLOOD / 1024 / 1024;
 
+const ask = async <T extends keyof Replies>(page: Visitor, type: T, fields: object) =>
+  (await page.ask({ type, ...fields })).value as Replies[T];
+
+/** Reads a stream to its end, and acknowledges it as the page does. Resolves with the number of its bytes. */
+async function readAll(page: Visitor, stream: number): Promise<number> {
+  let [bytes, acked] = [0, 0];
+  await page.until(() => {
+    for (const frame of page.frames.splice(0)) bytes += frame.bytes.length;
+    if (bytes - acked >= ACK_EVERY) {
+      acked = bytes;
+      page.say({ type: 'ack', stream, offset: bytes });
+    }
+    return page.messages.some(message => message.type === 'ended' && message.stream === stream);
+  });
+  return bytes;
+}
+
 /** Milliseconds until the page has every byte and the journal its length and digest. */
-async function throughStep(page: Page): Promise<number> {
-  const { digest } = RIG_BOOK.steps.find(({ id }) => id === 'flood')!;
+async function throughStep(page: Visitor): Promise<number> {
+  page.messages.length = 0;
   const began = performance.now();
-  const started = page.started();
-  const over = page.ask({ type: 'run', step: 'flood', subject: 'n1', digest, mode: 'run' });
-  const run = await started;
-  const followed = await page.follow({ run });
-  await Promise.all([over, followed.ended]);
+  const over = page.ask(runMessage(RIG_BOOK, 'flood', 'n1'));
+  const { run } = await page.until(
+    () => page.messages.filter(one => one.type === 'event').find(one => one.cell)?.cell,
+  );
+  const came = await readAll(page, (await ask(page, 'attach', { run, offset: 0 })).stream);
+  await over;
   const took = performance.now() - began;
-  const { bytes, sha256, outcome } = await page.ask({ type: 'run.info', run });
-  const complete = followed.bytes === FLOOD && bytes === FLOOD && sha256 === floodDigest(FLOOD);
-  if (!complete || outcome !== 'done')
-    throw new Error(
-      `${followed.bytes} of ${FLOOD} bytes came, ${bytes} in the journal, ${sha256}, ${outcome}`,
-    );
+  const { bytes, sha256, outcome } = await ask(page, 'run.info', { run });
+  assert.deepEqual(
+    [came, bytes, sha256, outcome],
+    [FLOOD, FLOOD, hash('sha256', Buffer.alloc(FLOOD, 'x')), 'done'],
+  );
   return took;
 }
 
 /** Milliseconds of the same command in a terminal of the page. */
-async function throughTerminal(page: Page): Promise<number> {
-  const size = { columns: 80, rows: 24 };
-  const { shell } = await page.ask({ type: 'shell.open', machine: 'n1', size });
-  const followed = await page.follow({ shell });
-  const began = performance.now();
-  page.type(followed.stream, `${floodCommand(FLOOD)}; exit\n`);
-  await followed.ended;
-  const took = performance.now() - began;
-  if (followed.bytes < FLOOD) throw new Error(`${followed.bytes} of ${FLOOD} bytes came`);
+async function throughTerminal(page: Visitor): Promise<number> {
+  const { shell } = await ask(page, 'shell.open', { machine: 'n1', size: { columns: 80, rows: 24 } });
+  const { stream } = await ask(page, 'attach.shell', { shell, offset: 0 });
+  page.type(stream, `${floodCommand(FLOOD)}; exit\n`);
+  const took = await timed(async () =>
+    assert.ok((await readAll(page, stream)) >= FLOOD, 'bytes are missing'),
+  );
   await page.ask({ type: 'shell.close', shell });
   return took;
 }
@@ -58,9 +78,9 @@ const rate = (ms: number): number => (megabytes / ms) * 1000;
 const cannot = cannotRunSshd();
 if (cannot) notRun(TITLE, cannot);
 else {
-  await using testbed = await Testbed.open();
-  await testbed.startRig();
-  const page = await testbed.page();
+  await using testbed = await openTestbed();
+  const page = new Visitor(addressOf(await testbed.startRig()));
+  await page.enter();
   const noPeer = await cannotGetWetty();
   const wetty = noPeer ? undefined : await Wetty.start(testbed.sshd, floodCommand(FLOOD));
   const works = { step: () => throughStep(page), terminal: () => throughTerminal(page) };

@@ -4,20 +4,21 @@
  */
 
 import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
 import { ptyShell } from '../../runner/machine/shell.ts';
-import { sshMachine } from '../../runner/machine/ssh.ts';
 import { cannotRunSshd } from '../../runner/machine/testing/sshd.ts';
-import { createRunner } from '../../runner/run/engine.ts';
+import { openChromium } from '../../runner/publish/pdf/chromium.ts';
+import { chromiumPath } from '../../runner/publish/pdf/chromium-path.ts';
 import type { Runner } from '../../runner/run/runner.ts';
+import { runMessage } from '../../runner/server/testing/server-fixture.ts';
 import { statePaths } from '../../runner/state.ts';
-import { ChapterInChromium } from './support/chromium.ts';
+import { BookRunner } from '../support/runner.ts';
 import { alternately, median, notRun, percentile, print, printLoad, timed } from './support/figures.ts';
-import { RIG_BOOK, RIG_PLAN } from './support/rig.ts';
-import { Testbed } from './support/testbed.ts';
+import { RIG_BOOK, rigRunner } from './support/rig.ts';
+import { openTestbed, type Testbed } from './support/testbed.ts';
 
 const PEER = '`ssh -S … true`';
 /** Between two rounds: what a run tidies up in the background is done. */
@@ -29,21 +30,12 @@ const plainSsh = (testbed: Testbed, ...command: string[]): string[] => [
 ];
 
 async function trueStep(runner: Runner): Promise<void> {
-  const { digest } = RIG_BOOK.steps.find(({ id }) => id === 'true')!;
-  const { outcome, reason } = await runner.run({
-    ...{ step: 'true', subject: 'n1', digest },
-    ...{ mode: 'run', by: 'bench' },
-  });
+  const { outcome, reason } = await runner.run({ ...runMessage(RIG_BOOK, 'true', 'n1'), by: 'bench' });
   if (outcome !== 'done') throw new Error(reason);
 }
 
 async function overhead(testbed: Testbed): Promise<void> {
-  const { configFile, name } = testbed.sshd;
-  const runner = await createRunner({
-    rules: CLUSTER_RULES,
-    ...{ manifest: RIG_BOOK, plan: RIG_PLAN, paths: statePaths(join(testbed.dir, 'state')) },
-    machines: machine => (machine === 'n1' ? sshMachine({ name, configFile }) : null),
-  });
+  const runner = await rigRunner(statePaths(join(testbed.sshd.dir, 'state')), testbed.sshd);
   const rested = async (work: () => Promise<unknown>) => {
     await delay(PAUSE);
     return timed(work);
@@ -60,13 +52,8 @@ async function overhead(testbed: Testbed): Promise<void> {
     const peer = { name: PEER, value: percentile(times.peer, p) };
     const goal = p === 0.5 ? { goal: { beyondPeer: 20 } } : {};
     const value = percentile(times.ours, p);
-    print({
-      name: `a step \`true\`, asked for until recorded, p${p * 100}`,
-      value,
-      unit: 'ms',
-      peer,
-      ...goal,
-    });
+    const name = `a step \`true\`, asked for until recorded, p${p * 100}`;
+    print({ name, value, unit: 'ms', peer, ...goal });
   }
 }
 
@@ -79,27 +66,51 @@ async function firstOutput(testbed: Testbed): Promise<number> {
   });
 }
 
+const CHAPTER = '---\ntitle: Speed\n---\n\n```sh show="hello" on="first"\necho hello\n```\n';
+
+/** In the page: milliseconds from the next click to the first binary frame after it. */
+const WATCH = `
+let clicked = 0, done = () => {};
+addEventListener('click', () => { clicked = performance.now(); }, true);
+const Plain = WebSocket;
+window.WebSocket = class extends Plain {
+  constructor(...words) {
+    super(...words);
+    this.addEventListener('message', ({ data }) => {
+      if (typeof data === 'string' || clicked === 0) return;
+      done(performance.now() - clicked);
+      clicked = 0;
+    });
+  }
+};
+window.kfsBench = () => new Promise(resolve => { done = resolve; });
+`;
+
 async function click(testbed: Testbed): Promise<void> {
-  const chapter = await ChapterInChromium.open(testbed.sshd);
-  if (typeof chapter === 'string') return notRun('click to first output', chapter);
-  await using page = chapter;
+  const name = 'click in Chromium to first output on the page, p50';
+  if (!existsSync(chromiumPath())) return notRun(name, 'Chromium is missing: sudo apt-get install chromium');
+  await using runner = await BookRunner.start({ machines: ['n1'], chapter: CHAPTER });
+  await using browser = await openChromium(new AbortController().signal);
+  const page = await browser.newPage();
+  await page.addInitScript(WATCH);
+  await page.goto(runner.at('/part/chapter/'));
+  const ours = async () => {
+    const took = page.evaluate<number>('window.kfsBench()');
+    await page.getByRole('button', { name: /^Run.* hello on / }).click();
+    return took.finally(() => delay(3 * PAUSE));
+  };
   const times = await alternately(
-    { ours: () => page.clickToOutput(), peer: () => firstOutput(testbed) },
+    { ours, peer: () => firstOutput(testbed) },
     { rounds: 15, seconds: 15, warm: 2 },
   );
   const peer = { name: 'plain `ssh -S -tt … echo`', value: median(times.peer) };
-  print({
-    name: 'click in Chromium to first output on the page, p50',
-    value: median(times.ours),
-    unit: 'ms',
-    peer,
-  });
+  print({ name, value: median(times.ours), unit: 'ms', peer });
 }
 
 const cannot = cannotRunSshd();
 if (cannot) notRun('overhead of a step', cannot);
 else {
-  await using testbed = await Testbed.open();
+  await using testbed = await openTestbed();
   await overhead(testbed);
   await click(testbed);
   printLoad();

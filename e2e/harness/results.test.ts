@@ -3,7 +3,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { execa } from 'execa';
-import { eventually } from '../../runner/machine/testing/sshd.ts';
+import { eventually } from '../../base/testing/eventually.ts';
 import { testFolder } from '../../software/testing/folder.ts';
 import { resultsOf } from './results.ts';
 

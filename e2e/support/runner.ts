@@ -13,12 +13,13 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
+import { replaceFile } from '../../base/replace-file.ts';
 import { cannotRunSshd, TestSshd } from '../../runner/machine/testing/sshd.ts';
+import { CHECKOUT } from '../../runner/state.ts';
 
-const CHECKOUT = resolve(import.meta.dirname, '..', '..');
 const KFS = join(CHECKOUT, 'kfs');
 
 export class BookRunner {
@@ -29,20 +30,21 @@ export class BookRunner {
   #process: ChildProcess | undefined;
   #sshds = new Map<string, TestSshd>();
 
-  private constructor(book: string) {
+  private constructor() {
     this.#dir = mkdtempSync(join(tmpdir(), 'kfs-e2e-'));
     this.book = join(this.#dir, 'book');
     this.state = join(this.#dir, 'state');
-    cpSync(join(CHECKOUT, 'e2e', 'fixtures', book), this.book, { recursive: true });
   }
 
   /**
-   * `machines` are made of as many sshds on loopback. `book` is a folder of e2e/fixtures. Runners with the same
-   * folder `sites` build a book's pages only once.
+   * `machines` are made of as many sshds on loopback. `book` is a folder of e2e/fixtures, unless `chapter` is the
+   * text of the book's only page. Runners with the same folder `sites` build a book's pages only once.
    */
-  static async start({ machines = [] as string[], book = 'small', sites = '' } = {}): Promise<BookRunner> {
-    const runner = new BookRunner(book);
+  static async start({ machines = [] as string[], book = 'small', sites = '', chapter = '' } = {}) {
+    const runner = new BookRunner();
     try {
+      if (chapter) replaceFile(join(runner.book, 'content/docs/part/chapter.mdx'), chapter);
+      else cpSync(join(CHECKOUT, 'e2e', 'fixtures', book), runner.book, { recursive: true });
       if (sites) {
         for (const folder of [sites, runner.state]) mkdirSync(folder, { recursive: true });
         symlinkSync(sites, join(runner.state, 'site'));
@@ -85,6 +87,8 @@ export class BookRunner {
     await Promise.all([...this.#sshds.values()].map(sshd => sshd.stop()));
     rmSync(this.#dir, { recursive: true, force: true, maxRetries: 5 });
   }
+
+  [Symbol.asyncDispose] = this.stop;
 
   /** Starts another command for the same book and state directory. */
   kfs(...words: string[]) {

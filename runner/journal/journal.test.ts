@@ -1,34 +1,30 @@
 import assert from 'node:assert/strict';
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { type TestContext, test } from 'node:test';
+import { execa, execaSync } from 'execa';
 import { KfsError } from '../../base/errors.ts';
 import { tempFolder } from '../../base/testing/temp-folder.ts';
 import type { JournalEvent } from '../events.ts';
 import { type StatePaths, statePaths } from '../state.ts';
-import { type Journal, openJournal } from './journal.ts';
+import { openJournal } from './journal.ts';
 import { readJournal } from './read-journal.ts';
 import { SCHEMA_VERSION } from './schema.ts';
 
 const EVENT: JournalEvent = { type: 'machine.seen', at: 1, machine: 'n1', identity: 'id', bootId: 'boot' };
-const big = (run: string): JournalEvent => ({
-  type: 'run.finished',
-  at: 1,
-  run,
-  outcome: 'done',
-  reason: 'x'.repeat(5000),
-});
+
+/** The bytes of a journal of many pages. */
+function filled(paths: StatePaths): Buffer {
+  const journal = openJournal(paths);
+  for (let index = 0; index < 20; index++) journal.append({ ...EVENT, bootId: 'x'.repeat(5000) });
+  journal.close();
+  return readFileSync(paths.journal);
+}
 
 const stateDir = (t: TestContext): StatePaths => statePaths(tempFolder(t));
-
-function open(t: TestContext, paths: StatePaths): Journal {
-  const journal = openJournal(paths);
-  t.after(() => journal.close());
-  return journal;
-}
 
 const has = (code: string, words: RegExp) => (error: unknown) => {
   assert.ok(error instanceof KfsError, String(error));
@@ -39,18 +35,19 @@ const has = (code: string, words: RegExp) => (error: unknown) => {
 
 test('events come back as they were appended, in order, from where one asks', t => {
   const paths = stateDir(t);
-  const journal = open(t, paths);
+  using journal = openJournal(paths);
   const first = journal.append(EVENT);
   const second = journal.append({ ...EVENT, at: 2 });
   assert.ok(second.seq > first.seq);
   assert.deepEqual([...journal.events()], [first, second]);
   assert.deepEqual([...journal.events(first.seq)], [second]);
   journal.close();
-  assert.deepEqual([...open(t, paths).events()], [first, second]);
+  using again = openJournal(paths);
+  assert.deepEqual([...again.events()], [first, second]);
 });
 
 test('what a digest stands for is kept once and comes back', t => {
-  const journal = open(t, stateDir(t));
+  using journal = openJournal(stateDir(t));
   journal.keepText('d', { text: 'first' });
   journal.keepText('d', { text: 'second' });
   assert.deepEqual(journal.text('d'), { text: 'first' });
@@ -59,10 +56,9 @@ test('what a digest stands for is kept once and comes back', t => {
 
 test('the file itself refuses that an event is changed or removed', t => {
   const paths = stateDir(t);
-  const journal = open(t, paths);
+  using journal = openJournal(paths);
   journal.append(EVENT);
-  const db = new DatabaseSync(paths.journal);
-  t.after(() => db.close());
+  using db = new DatabaseSync(paths.journal);
   for (const sql of ["UPDATE events SET type = 'x'", 'DELETE FROM events', "UPDATE texts SET body = '1'"]) {
     if (sql.includes('texts')) journal.keepText('d', {});
     assert.throws(() => db.exec(sql), /append-only/);
@@ -71,10 +67,9 @@ test('the file itself refuses that an event is changed or removed', t => {
 
 test('it is write-ahead logged, and readers see it while it is written', t => {
   const paths = stateDir(t);
-  const journal = open(t, paths);
+  using journal = openJournal(paths);
   journal.append(EVENT);
-  const reader = readJournal(paths);
-  t.after(() => reader.close());
+  using reader = readJournal(paths);
   assert.equal([...reader.events()].length, 1);
   journal.append(EVENT);
   assert.equal([...reader.events()].length, 2);
@@ -85,15 +80,12 @@ test('it is write-ahead logged, and readers see it while it is written', t => {
 
 test('a reader waits while another process has the journal for itself, as when a runner begins or ends', async t => {
   const paths = stateDir(t);
-  const journal = open(t, paths);
+  using journal = openJournal(paths);
   journal.append(EVENT);
   journal.close();
-  const keeper = spawn(process.execPath, ['-e', KEEPER, paths.journal], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
+  const keeper = execa(process.execPath, ['-e', KEEPER, paths.journal], { stderr: 'inherit' });
   await once(keeper.stdout, 'data');
-  const reader = readJournal(paths);
-  t.after(() => reader.close());
+  using reader = readJournal(paths);
   assert.equal([...reader.events()].length, 1);
 });
 
@@ -113,19 +105,14 @@ test('a reader finds nothing, and makes nothing, where there is no journal', t =
 
 test('a second writer is refused with the pid of the first, and let in once that is gone', async t => {
   const paths = stateDir(t);
-  const owner = spawn(
-    process.execPath,
-    ['--expose-gc', '-e', OWNER, join(import.meta.dirname, '..'), paths.root],
-    {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    },
-  );
+  const argv = ['--expose-gc', '-e', OWNER, join(import.meta.dirname, '..'), paths.root];
+  const owner = spawn(process.execPath, argv, { stdio: ['ignore', 'pipe', 'inherit'] });
   t.after(() => owner.kill('SIGKILL'));
   await once(owner.stdout, 'data');
   assert.throws(() => openJournal(paths), has('state-busy', new RegExp(`process ${owner.pid}`)));
   owner.kill('SIGKILL');
   await once(owner, 'exit');
-  const journal = open(t, paths);
+  using journal = openJournal(paths);
   assert.deepEqual(
     [...journal.events()].map(({ event }) => event.at),
     [7],
@@ -149,7 +136,7 @@ setInterval(() => {}, 1000);
 
 test('a file of a newer version is refused with what to do, and left as it is', t => {
   const paths = stateDir(t);
-  open(t, paths).close();
+  openJournal(paths).close();
   const db = new DatabaseSync(paths.journal);
   db.exec(`PRAGMA user_version = ${SCHEMA_VERSION + 1}`);
   db.close();
@@ -165,10 +152,8 @@ for (const [what, spoil] of [
 ] as [string, (bytes: Buffer) => Buffer][]) {
   test(`a journal ${what} is refused with what to do, and left as it is`, t => {
     const paths = stateDir(t);
-    const journal = open(t, paths);
-    for (let index = 0; index < 20; index++) journal.append(big(`run-${index}`));
-    journal.close();
-    const spoiled = spoil(readFileSync(paths.journal));
+    const whole = filled(paths);
+    const spoiled = spoil(whole);
     writeFileSync(paths.journal, spoiled);
     assert.throws(() => openJournal(paths), has('state-broken', /damaged.*move/s));
     assert.deepEqual(readFileSync(paths.journal), spoiled);
@@ -177,22 +162,17 @@ for (const [what, spoil] of [
 
 test('a journal that was cut short or emptied is damaged for readers, too', t => {
   const paths = stateDir(t);
-  const journal = open(t, paths);
-  for (let index = 0; index < 20; index++) journal.append(big(`run-${index}`));
-  journal.close();
+  const whole = filled(paths);
   writeFileSync(join(paths.transcripts, 'run-0.raw'), '');
-  const whole = readFileSync(paths.journal);
   for (const length of [whole.length - 3500, 0]) {
     writeFileSync(paths.journal, whole.subarray(0, length));
-    for (const opening of [readJournal, openJournal])
-      assert.throws(
-        () => {
-          const view = opening(paths);
-          using _ = { [Symbol.dispose]: view.close };
-          view.events();
-        },
-        has('state-broken', /damaged.*move/s),
-      );
+    for (const opening of [readJournal, openJournal]) {
+      const read = () => {
+        using view = opening(paths);
+        view.events();
+      };
+      assert.throws(read, has('state-broken', /damaged.*move/s));
+    }
   }
 });
 
@@ -202,11 +182,10 @@ test('a state directory that is a file is refused with what to do', t => {
   assert.throws(() => openJournal(paths), has('state-broken', /--state/));
 });
 
-/** Why no small file system can be mounted here, or false. */
-const cannotMount = (() => {
-  const tried = spawnSync('unshare', ['--map-root-user', '--mount', 'mount', '-t', 'tmpfs', 'none', '/mnt']);
-  return tried.status === 0 ? false : 'no file system can be mounted here (needs user namespaces)';
-})();
+const OWN_MOUNTS = ['--map-root-user', '--mount'];
+const cannotMount =
+  spawnSync('unshare', [...OWN_MOUNTS, 'mount', '-t', 'tmpfs', 'none', '/mnt']).status !== 0 &&
+  'no file system can be mounted here (needs user namespaces)';
 
 /** Runs `script` with `$1` = a directory that is a file system of its own. */
 function onOwnFileSystem(t: TestContext, size: string, script: string): string {
@@ -215,13 +194,7 @@ function onOwnFileSystem(t: TestContext, size: string, script: string): string {
   const file = join(dir, 'script.mts');
   writeFileSync(file, `${IMPORTS}${script}`);
   const command = `mount -t tmpfs -o size=${size} none "$1/fs" && exec "$2" "$1/script.mts" "$1/fs"`;
-  return execFileSync(
-    'unshare',
-    ['--map-root-user', '--mount', 'sh', '-c', command, 'sh', dir, process.execPath],
-    {
-      encoding: 'utf8',
-    },
-  );
+  return execaSync('unshare', [...OWN_MOUNTS, 'sh', '-c', command, 'sh', dir, process.execPath]).stdout;
 }
 
 const IMPORTS = `
@@ -237,10 +210,7 @@ const event = n => ({ type: 'run.finished', at: n, run: 'run', outcome: 'done', 
 test('a full disk is said in plain words, loses nothing, and goes on once there is room', {
   skip: cannotMount,
 }, t => {
-  const said = onOwnFileSystem(
-    t,
-    '600k',
-    `
+  const script = `
     const journal = openJournal(paths);
     writeFileSync(process.argv[2] + '/ballast', Buffer.alloc(100 * 1024));
     let kept = 0, full;
@@ -251,50 +221,37 @@ test('a full disk is said in plain words, loses nothing, and goes on once there 
     journal.close();
     const ats = [...openJournal(paths).events()].map(({ event }) => event.at);
     console.log(full.code, again, ats.length === kept + 1 && ats.every((at, index) => at === index + 1));
-    `,
-  );
-  assert.equal(said, 'disk-full disk-full true\n');
+    `;
+  assert.equal(onOwnFileSystem(t, '600k', script), 'disk-full disk-full true');
 });
 
 test('a read-only state directory is refused for writing and can still be read', { skip: cannotMount }, t => {
-  const said = onOwnFileSystem(
-    t,
-    '4m',
-    `
+  const script = `
     const journal = openJournal(paths);
     journal.append(event(1));
     journal.close();
     execFileSync('mount', ['-o', 'remount,bind,ro', process.argv[2]]);
     try { openJournal(paths); } catch (error) { console.log(error.code, /writable/.test(error.next)); }
     console.log([...readJournal(paths).events()].length);
-    `,
-  );
-  assert.equal(said, 'state-broken true\n1\n');
+    `;
+  assert.equal(onOwnFileSystem(t, '4m', script), 'state-broken true\n1');
 });
 
 test('a disk that is full from the start is said too', { skip: cannotMount }, t => {
-  const said = onOwnFileSystem(
-    t,
-    '64k',
-    `
+  const script = `
     writeFileSync(process.argv[2] + '/ballast', Buffer.alloc(56 * 1024));
     try { openJournal(paths); } catch (error) { console.log(error.code); }
-    `,
-  );
-  assert.equal(said, 'disk-full\n');
+    `;
+  assert.equal(onOwnFileSystem(t, '64k', script), 'disk-full');
 });
 
 test('a journal on a full disk can still be read', { skip: cannotMount }, t => {
-  const said = onOwnFileSystem(
-    t,
-    '600k',
-    `
+  const script = `
     const journal = openJournal(paths);
     journal.append(event(1));
     journal.close();
     try { writeFileSync(process.argv[2] + '/ballast', Buffer.alloc(600 * 1024)); } catch {}
     for (const _ of [1, 2]) console.log([...readJournal(paths).events()].length);
-    `,
-  );
-  assert.equal(said, '1\n1\n');
+    `;
+  assert.equal(onOwnFileSystem(t, '600k', script), '1\n1');
 });

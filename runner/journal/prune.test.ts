@@ -24,21 +24,18 @@ const CELL = {
 /** A command for each letter, which checks the cell. A capital fails. The last command only opens the journal. */
 function check(paths: StatePaths, runs: string, thenPrune = true): void {
   for (const run of runs) {
-    const journal = openJournal(paths);
+    using journal = openJournal(paths);
     const outcome: Outcome = /[A-Z]/.test(run) ? 'check-failed' : 'proven';
     journal.append({ type: 'run.started', at: 1, run, mode: 'check', ...CELL });
     writeFileSync(rawFile(paths, run), '');
     journal.append({ type: 'run.finished', at: 2, run, outcome, reason: '' });
-    journal.close();
   }
   if (thenPrune) openJournal(paths).close();
 }
 
 function runsIn(paths: StatePaths): string {
-  const journal = readJournal(paths);
-  const runs = [...journal.events()].map(({ event }) => (event.type === 'run.started' ? event.run : ''));
-  journal.close();
-  return runs.join('');
+  using journal = readJournal(paths);
+  return [...journal.events()].map(({ event }) => (event.type === 'run.started' ? event.run : '')).join('');
 }
 
 test('of passing checks in a row, the first and the last stay with their transcripts, and so does each failure', t => {

@@ -116,6 +116,8 @@ export class TranscriptWriter {
     closeSync(this.#timing);
   }
 
+  [Symbol.dispose] = this.close;
+
   #time(type: 'o' | 'r', value: number | string): void {
     const seconds = Math.round(performance.now() - this.#began) / 1000;
     guarded(this.#file, () => appendFileSync(this.#timing, `${JSON.stringify([seconds, type, value])}\n`));

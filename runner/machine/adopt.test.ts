@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'node:test';
+import { eventually } from '../../base/testing/eventually.ts';
 import type { Job } from './machine.ts';
 import { job, onEachHost, Recorder } from './testing/hosts.ts';
 import { isAlive } from './testing/processes.ts';
-import { eventually } from './testing/sshd.ts';
 
 onEachHost('a job whose supervisor is killed, on', on => {
   /** Resolves once the script runs. */

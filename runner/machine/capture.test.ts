@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { it } from 'node:test';
+import { eventually } from '../../base/testing/eventually.ts';
 import { onEachHost } from './testing/hosts.ts';
-import { eventually } from './testing/sshd.ts';
+import { commandLines } from './testing/processes.ts';
 
-const processes = (): string => execFileSync('ps', ['-eo', 'args'], { encoding: 'utf8' });
+const processes = (): string => commandLines().join('\n');
 
 onEachHost('a check on', on => {
   it('gives status and output, both streams as they came', async () => {
@@ -13,11 +13,8 @@ onEachHost('a check on', on => {
   });
 
   it('is a script for `bash -euo pipefail` without terminal and input, with the variables', async () => {
-    const { output, status } = await on.machine.capture(
-      'test ! -t 0; cat; echo "$KFS_A"; false | true; echo no',
-      { KFS_A: "a 'b'" },
-      10_000,
-    );
+    const script = 'test ! -t 0; cat; echo "$KFS_A"; false | true; echo no';
+    const { output, status } = await on.machine.capture(script, { KFS_A: "a 'b'" }, 10_000);
     assert.deepEqual([output, status], ["a 'b'\nline 1: true (in a pipe: 1 0)\n", 1]);
   });
 

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { it } from 'node:test';
+import { eventually } from '../../base/testing/eventually.ts';
 import type { Machine } from './machine.ts';
-import { job, onEachHost, Recorder, runJob } from './testing/hosts.ts';
+import { begin, collect, job, onEachHost, runJob } from './testing/hosts.ts';
 import { isAlive } from './testing/processes.ts';
-import { eventually } from './testing/sshd.ts';
 
 /** A limit for a duration that must leave out the wait for a child. It grows with the delays of a busy host. */
 const withoutWait = (begun: number, waitMs: number): number =>
@@ -92,30 +92,22 @@ onEachHost('a job on', on => {
   });
 
   it('takes input, and tells the program about a new size', async () => {
-    const it = job(
-      'trap "echo told" WINCH; read -r -p "name? " name; echo "hello $name"; until stty size | grep -q "^40 "; do sleep 0.05; done; stty size',
-    );
-    const seen = new Recorder();
-    await on.machine.start(it);
-    const ending = on.machine.follow(it.id, 0, seen.sink);
-    await seen.until('name? ');
-    await on.machine.input(it.id, Buffer.from('wörld\n'));
+    const script =
+      'trap "echo told" WINCH; read -r -p "name? " name; echo "hello $name"; until stty size | grep -q "^40 "; do sleep 0.05; done; stty size';
+    const { id, seen, ending } = await begin(on.machine, script, 'name? ');
+    await on.machine.input(id, Buffer.from('wörld\n'));
     await seen.until('hello');
-    await on.machine.resize(it.id, { columns: 120, rows: 40 });
+    await on.machine.resize(id, { columns: 120, rows: 40 });
     assert.equal((await ending).how, 'exited');
     assert.match(Buffer.from(seen.bytes).toString(), /hello wörld\r\n(told\r\n)+40 120/);
-    await on.machine.forget(it.id);
+    await on.machine.forget(id);
   });
 
   it('passes Ctrl-C on to the script', async () => {
-    const it = job('trap "echo got it; trap - INT; exit 5" INT; echo ready; while :; do sleep 0.05; done');
-    const seen = new Recorder();
-    await on.machine.start(it);
-    const ending = on.machine.follow(it.id, 0, seen.sink);
-    await seen.until('ready');
-    await on.machine.input(it.id, Buffer.from([3]));
-    const end = await ending;
-    assert.ok(end.how === 'exited' && end.status === 5, JSON.stringify(end));
+    const script = 'trap "echo got it; trap - INT; exit 5" INT; echo ready; while :; do sleep 0.05; done';
+    const { id, seen, ending } = await begin(on.machine, script, 'ready');
+    await on.machine.input(id, Buffer.from([3]));
+    assert.partialDeepStrictEqual(await ending, { how: 'exited', status: 5 });
     assert.match(seen.text, /got it/);
   });
 
@@ -144,19 +136,12 @@ onEachHost('a job on', on => {
 
   it('is started once, however often it is asked for', async () => {
     const it = job('sleep 0.3; echo once');
-    const boots = await Promise.all([
-      on.machine.start(it),
-      on.host.machine().start(it),
-      on.host.machine().start(it),
-    ]);
+    const machines = [on.machine, on.host.machine(), on.host.machine()];
+    const boots = await Promise.all(machines.map(machine => machine.start(it)));
     assert.equal(new Set(boots.map(({ bootId }) => bootId)).size, 1);
-    const seen = new Recorder();
-    await on.machine.follow(it.id, 0, seen.sink);
-    assert.equal(seen.text, 'once\n');
+    assert.equal((await collect(on.machine, it.id)).text, 'once\n');
     await on.machine.start(it);
-    const again = new Recorder();
-    await on.machine.follow(it.id, 0, again.sink);
-    assert.equal(again.text, 'once\n');
+    assert.equal((await collect(on.machine, it.id)).text, 'once\n');
   });
 
   it('keeps its time limit with no runner there, and says so', async () => {
@@ -164,11 +149,10 @@ onEachHost('a job on', on => {
     const alone = on.host.machine();
     await alone.start(it);
     await alone.close();
-    await eventually(async () => (await on.machine.jobs()).find(({ id }) => id === it.id)?.state === 'ended');
-    const seen = new Recorder();
-    const ending = await on.machine.follow(it.id, 0, seen.sink);
+    await eventually(() => isEnded(on.machine, it.id));
+    const { ending, text } = await collect(on.machine, it.id);
     assert.ok(ending.how === 'timeout' && ending.durationMs < 6000, JSON.stringify(ending));
-    assert.match(seen.text, /^began\n/);
+    assert.match(text, /^began\n/);
   });
 
   it('is listed until it is forgotten, which a running one cannot be', async () => {
@@ -182,10 +166,7 @@ onEachHost('a job on', on => {
     assert.deepEqual(await find(), { id: it.id, bootId, state: 'ended', ending });
     await on.machine.forget(it.id);
     assert.equal(await find(), undefined);
-    await assert.rejects(
-      on.machine.follow(it.id, 0, () => {}),
-      { code: 'interrupted' },
-    );
+    await assert.rejects(collect(on.machine, it.id), { code: 'interrupted' });
   });
 
   it('is not held up by a slow sink, and every piece is awaited', { timeout: 120_000 }, async () => {

@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'node:test';
-import { localMachine } from './local.ts';
-import { onEachHost } from './testing/hosts.ts';
+import { eventually } from '../../base/testing/eventually.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
+import { onEachHost, testWorkstation } from './testing/hosts.ts';
 import { anotherProcess } from './testing/process.ts';
-import { eventually } from './testing/sshd.ts';
 
 onEachHost('the lock of', on => {
   it('is held by one runner at a time, and names it to the others', async () => {
@@ -39,26 +38,16 @@ onEachHost('the lock of', on => {
     await other.said('locked');
     await assert.rejects(on.machine.lock('me'), { code: 'machine-locked', message: /the other process/ });
     await other.kill();
-    await eventually(async () => {
-      const lock = await on.machine.lock('me').catch(() => undefined);
-      await lock?.release();
-      return lock !== undefined;
-    });
+    await (await eventually(() => on.machine.lock('me').catch(() => undefined))).release();
   });
 });
 
 it('a host on which no file can be locked is not said to be in use', async t => {
-  const dir = mkdtempSync(join(tmpdir(), 'kfs-lock-'));
-  const { PATH } = process.env;
+  const dir = tempFolder(t);
   // As flock(1) ends on a network file system without locks.
   const flock = '#!/bin/sh\necho "flock: 9: No locks available" >&2\nexit 71\n';
   writeFileSync(join(dir, 'flock'), flock, { mode: 0o755 });
-  process.env.PATH = `${dir}:${PATH}`;
-  const machine = localMachine('workstation', { spool: join(dir, 'jobs'), workdir: join(dir, 'work') });
-  t.after(async () => {
-    process.env.PATH = PATH;
-    await machine.close();
-    rmSync(dir, { recursive: true, force: true, maxRetries: 10 });
-  });
+  t.mock.property(process, 'env', { ...process.env, PATH: `${dir}:${process.env.PATH}` });
+  const machine = await testWorkstation(t);
   await assert.rejects(machine.lock('me'), { code: 'refused', message: /lock cannot be locked: .*No locks/ });
 });

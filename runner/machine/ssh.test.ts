@@ -7,10 +7,11 @@ import { join } from 'node:path';
 import { text as textOf } from 'node:stream/consumers';
 import { after, afterEach, before, describe, it } from 'node:test';
 import { execa } from 'execa';
+import { eventually } from '../../base/testing/eventually.ts';
 import type { Machine } from './machine.ts';
 import { sshMachine } from './ssh.ts';
-import { job, Recorder, runJob } from './testing/hosts.ts';
-import { cannotRunSshd, eventually, TestSshd } from './testing/sshd.ts';
+import { begin, runJob } from './testing/hosts.ts';
+import { cannotRunSshd, TestSshd } from './testing/sshd.ts';
 
 describe('the way to a machine', { skip: cannotRunSshd(), timeout: 900_000 }, () => {
   let sshd: TestSshd;
@@ -76,15 +77,12 @@ describe('the way to a machine', { skip: cannotRunSshd(), timeout: 900_000 }, ()
 
   it('lost in the middle of a step is an error; the step goes on and is re-joined from the last byte', async () => {
     const machine = connect();
-    const it = job('echo before; read -r _; seq 20000; exit 3');
-    const seen = new Recorder();
-    await machine.start(it);
-    const first = machine.follow(it.id, 0, seen.sink);
-    await seen.until('before');
+    const script = 'echo before; read -r _; seq 20000; exit 3';
+    const { id, seen, ending: first } = await begin(machine, script, 'before');
     assert.ok(sshd.cutLinks() > 0);
     await assert.rejects(first, { code: 'machine-unreachable' });
-    const second = machine.follow(it.id, seen.bytes.length, seen.sink);
-    await machine.input(it.id, Buffer.from('\n'));
+    const second = machine.follow(id, seen.bytes.length, seen.sink);
+    await machine.input(id, Buffer.from('\n'));
     const ending = await second;
     assert.ok(ending.how === 'exited' && ending.status === 3 && ending.bytes === seen.bytes.length);
     assert.match(seen.text, /\n19999\n20000\n$/);
@@ -102,19 +100,15 @@ describe('the way to a machine', { skip: cannotRunSshd(), timeout: 900_000 }, ()
 
   it('that has gone silent is noticed', { timeout: 300_000 }, async () => {
     const machine = connect();
-    const it = job('echo before; sleep 1000');
-    const seen = new Recorder();
-    await machine.start(it);
-    const following = machine.follow(it.id, 0, seen.sink);
-    await seen.until('before');
+    const { id, seen, ending: following } = await begin(machine, 'echo before; sleep 1000', 'before');
     const undo = sshd.silenceLinks();
     try {
       await assert.rejects(following, { code: 'machine-unreachable' });
     } finally {
       undo();
     }
-    await machine.stop(it.id, true);
-    assert.equal((await machine.follow(it.id, seen.bytes.length, seen.sink)).how, 'stopped');
+    await machine.stop(id, true);
+    assert.equal((await machine.follow(id, seen.bytes.length, seen.sink)).how, 'stopped');
   });
 
   it('comes back after the machine was away', async () => {

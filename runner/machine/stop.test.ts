@@ -1,48 +1,35 @@
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { it } from 'node:test';
-import { job, onEachHost, Recorder } from './testing/hosts.ts';
-import { eventually } from './testing/sshd.ts';
+import { eventually } from '../../base/testing/eventually.ts';
+import { begin, job, onEachHost, runJob } from './testing/hosts.ts';
+import { commandLines } from './testing/processes.ts';
 
 /** Processes whose command line is exactly this. */
-const running = (command: string): number =>
-  execFileSync('ps', ['-eo', 'args'], { encoding: 'utf8' })
-    .split('\n')
-    .filter(line => line.trim() === command).length;
+const running = (command: string): number => commandLines().filter(line => line === command).length;
 
 let seconds = 900_000 + (process.pid % 10_000) * 10;
 
 onEachHost('stopping a job on', on => {
   /** Runs a script until it has said `ready`, then stops it. */
   async function stopped(script: string, force: boolean) {
-    const it = job(script);
-    const seen = new Recorder();
-    await on.machine.start(it);
-    const ending = on.machine.follow(it.id, 0, seen.sink);
-    await seen.until('ready');
-    await on.machine.stop(it.id, force);
-    return { ending: await ending, text: seen.text, id: it.id };
+    const { id, seen, ending } = await begin(on.machine, script, 'ready');
+    await on.machine.stop(id, force);
+    return { ending: await ending, text: seen.text };
   }
 
   it('is polite first: the script can tidy up, and decides its status', async () => {
-    const { ending, text } = await stopped(
-      'trap "echo tidy; exit 9" TERM; echo ready; while :; do sleep 0.05; done',
-      false,
-    );
+    const script = 'trap "echo tidy; exit 9" TERM; echo ready; while :; do sleep 0.05; done';
+    const { ending, text } = await stopped(script, false);
     assert.ok(ending.how === 'stopped' && ending.status === 9, JSON.stringify(ending));
     assert.match(text, /tidy/);
   });
 
   it('with force ends what does not listen', async () => {
-    const it = job('trap "" TERM INT HUP; echo ready; while :; do sleep 0.05; done');
-    const seen = new Recorder();
-    await on.machine.start(it);
-    const ending = on.machine.follow(it.id, 0, seen.sink);
-    await seen.until('ready');
-    await on.machine.stop(it.id, false);
-    await on.machine.stop(it.id, true);
-    const end = await ending;
-    assert.ok(end.how === 'stopped' && end.status === 137, JSON.stringify(end));
+    const script = 'trap "" TERM INT HUP; echo ready; while :; do sleep 0.05; done';
+    const { id, ending } = await begin(on.machine, script, 'ready');
+    await on.machine.stop(id, false);
+    await on.machine.stop(id, true);
+    assert.partialDeepStrictEqual(await ending, { how: 'stopped', status: 137 });
   });
 
   for (const force of [false, true]) {
@@ -71,15 +58,15 @@ onEachHost('stopping a job on', on => {
   for (const how of ['stopped', 'timeout'] as const) {
     it(`ends what ignores the signal, after the script itself has ended: ${how}`, async () => {
       const commands = [1, 2, 3].map(() => `sleep ${++seconds}`);
-      const it = job(deaf(...commands), how === 'timeout' ? { timeoutMs: 2500 } : {});
-      const seen = new Recorder();
-      await on.machine.start(it);
-      const ending = on.machine.follow(it.id, 0, seen.sink);
-      await seen.until('ready');
-      if (how === 'stopped') await on.machine.stop(it.id, false);
+      const { id, seen, ending } = await begin(
+        on.machine,
+        deaf(...commands),
+        'ready',
+        how === 'timeout' ? { timeoutMs: 2500 } : {},
+      );
+      if (how === 'stopped') await on.machine.stop(id, false);
       const began = Date.now();
-      const end = await ending;
-      assert.ok(end.how === how && end.status === 143, JSON.stringify(end));
+      assert.partialDeepStrictEqual(await ending, { how, status: 143 });
       assert.deepEqual(commands.map(running), [0, 0, 0]);
       assert.ok(Date.now() - began < 40_000, `${Date.now() - began} ms`);
       assert.equal(seen.text, 'ready\n');
@@ -87,32 +74,23 @@ onEachHost('stopping a job on', on => {
   }
 
   it('adds no word of its own to what a script has printed that was killed', async () => {
-    const it = job('echo ready; kill -KILL $$');
-    const seen = new Recorder();
-    await on.machine.start(it);
-    const end = await on.machine.follow(it.id, 0, seen.sink);
-    assert.ok(end.how === 'exited' && end.status === 137, JSON.stringify(end));
-    assert.equal(seen.text, 'ready\n');
+    assert.partialDeepStrictEqual(await runJob(on.machine, 'echo ready; kill -KILL $$'), {
+      ending: { how: 'exited', status: 137 },
+      text: 'ready\n',
+    });
   });
 
   it('finds the script even when it comes with the start', async () => {
-    const it = job('sleep 1000');
-    await on.machine.start(it);
-    await on.machine.stop(it.id, false);
-    const ending = await on.machine.follow(it.id, 0, () => {});
-    assert.equal(ending.how, 'stopped');
+    const { id, ending } = await begin(on.machine, 'sleep 1000');
+    await on.machine.stop(id, false);
+    assert.equal((await ending).how, 'stopped');
   });
 
   it('leaves other jobs alone', async () => {
-    const other = job('echo ready; read -r _; echo unharmed');
-    const seen = new Recorder();
-    await on.machine.start(other);
-    const ending = on.machine.follow(other.id, 0, seen.sink);
-    await seen.until('ready');
+    const { id, seen, ending } = await begin(on.machine, 'echo ready; read -r _; echo unharmed', 'ready');
     await stopped('echo ready; sleep 1000', true);
-    await on.machine.input(other.id, Buffer.from('\n'));
-    const end = await ending;
-    assert.ok(end.how === 'exited' && end.status === 0, JSON.stringify(end));
+    await on.machine.input(id, Buffer.from('\n'));
+    assert.partialDeepStrictEqual(await ending, { how: 'exited', status: 0 });
     assert.match(seen.text, /unharmed/);
   });
 

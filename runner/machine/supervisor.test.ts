@@ -6,16 +6,13 @@ import { it } from 'node:test';
 import { supervisor } from './supervisor.ts';
 
 const paths = supervisor().files.map(({ name }) => join(import.meta.dirname, 'supervisor', name));
-const noShellcheck = spawnSync('shellcheck', ['--version']).error
-  ? 'shellcheck is missing: sudo apt-get install shellcheck'
-  : false;
 
 it('every file of the supervisor is shell that parses', () => {
   for (const path of paths)
     assert.equal(spawnSync('bash', ['-n', path], { encoding: 'utf8' }).stderr, '', path);
 });
 
-it('shellcheck has nothing to warn about, but for names that the files share', { skip: noShellcheck }, () => {
+it('shellcheck has nothing to warn about, but for names that the files share', () => {
   const argv = ['--shell=bash', '--severity=warning', '--exclude=SC2154,SC2034', ...paths];
   assert.equal(spawnSync('shellcheck', argv, { encoding: 'utf8' }).stdout, '');
 });

@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { it } from 'node:test';
-import { localMachine } from './local.ts';
-import { onEachHost, runJob } from './testing/hosts.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
+import { onEachHost, runJob, testWorkstation } from './testing/hosts.ts';
 
 /** As sudo and ssh do. */
 const FLUSH = `python3 -c '
@@ -107,16 +106,13 @@ onEachHost('a step that reads where nobody can type, on', on => {
 });
 
 it('a shell in another terminal does not count when the step ends during the look', async t => {
-  const dir = mkdtempSync(join(tmpdir(), 'kfs-ended-'));
+  const dir = tempFolder(t);
   const job = basename(dir);
   const shell = spawn('script', ['-qc', 'echo ready; read -r word', '/dev/null'], {
     detached: true,
     env: { ...process.env, KFS_JOB: job, SHELL: '/bin/bash' },
   });
-  t.after(() => {
-    shell.stdin.end('\n');
-    rmSync(dir, { recursive: true });
-  });
+  t.after(() => shell.stdin.end('\n'));
   await once(shell.stdout, 'data');
   writeFileSync(join(dir, 'stage'), `${spawnSync('true').pid}\n`);
   const look = spawnSync('bash', [join(import.meta.dirname, 'supervisor', 'reap.sh'), job, dir, 'reading']);
@@ -124,12 +120,7 @@ it('a shell in another terminal does not count when the step ends during the loo
 });
 
 it('a step that reads late gets an end of file within seconds, too', async t => {
-  const dir = mkdtempSync(join(tmpdir(), 'kfs-late-'));
-  const machine = localMachine('workstation', { spool: join(dir, 'jobs'), workdir: join(dir, 'work') });
-  t.after(async () => {
-    await machine.close();
-    rmSync(dir, { recursive: true });
-  });
+  const machine = await testWorkstation(t);
   const script = 'sleep 24; SECONDS=0; read -r word || echo "$SECONDS"';
   const { text } = await runJob(machine, script, { unattended: true });
   assert.ok(Number(text) < 8, `${text} s`);

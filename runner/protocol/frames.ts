@@ -8,6 +8,8 @@
  *     the rest    the bytes
  */
 const HEADER = 13;
+/** The most bytes of input in one frame. */
+export const MAX_INPUT = 64 * 1024;
 
 /** An `answer` is what a terminal says by itself when the output asks it something; `input` is typed by a person. */
 export const FRAME = { output: 1, input: 2, answer: 3 } as const;

@@ -8,12 +8,13 @@
 
 import type { ErrorCode } from '../../base/errors.ts';
 import type { Span, StepKind, Trouble } from '../book/manifest.ts';
-import type { JournalEvent, Outcome, RunMode } from '../events.ts';
+import type { JournalEvent, Outcome } from '../events.ts';
+import type { ClientMessage } from './parse.ts';
 import type { BookInfo, CellView, PlanInfo, RunInfo, SeriesInfo, ShellInfo, SiteInfo } from './views.ts';
 
 export type { Cell, CellStatus, JournalEvent, Outcome, RunMode } from '../events.ts';
 export type * from './views.ts';
-export type { Span, StepKind, Trouble };
+export type { ClientMessage, Span, StepKind, Trouble };
 
 /** Raised when an older page could not understand the server, or the other way round. */
 export const VERSION = 2;
@@ -30,9 +31,8 @@ export const RUNS_PATH = '/api/runs/';
 export const WINDOW = 1024 * 1024;
 /** The page acknowledges after so many bytes. */
 export const ACK_EVERY = 64 * 1024;
-/** Largest message that the page may send, and largest piece of input in it. */
+/** Largest message that the page may send. */
 export const MAX_MESSAGE = 256 * 1024;
-export const MAX_INPUT = 64 * 1024;
 
 /** Close codes of the application, 4000 and up. */
 export const CLOSE = { version: 4000, malformed: 4001, slow: 4002, stopping: 4003 } as const;
@@ -66,47 +66,6 @@ export interface Size {
   columns: number;
   rows: number;
 }
-
-export type ClientMessage =
-  | { type: 'hello'; version: number }
-  | {
-      type: 'run';
-      request: number;
-      step: string;
-      subject: string;
-      digest: string;
-      mode: RunMode;
-      confirm?: string;
-      size?: Size;
-    }
-  | ({ type: 'series'; destroy?: string[] } & SeriesAsk)
-  | ({ type: 'series.preview' } & SeriesAsk)
-  /** Runs the checks of all finished steps, as `kfs check` does. */
-  | { type: 'series.check'; request: number; book: string }
-  | { type: 'series.stop'; request: number; id: number }
-  | { type: 'stop'; request: number; run: string; force: boolean }
-  | { type: 'hands'; request: number; run: string }
-  | { type: 'accept'; request: number; step: string; subject: string; digest: string }
-  | { type: 'values'; request: number; step: string; subject: string }
-  /**
-   * Joins a run's output or a shell at an offset; `last` bytes before the end if no offset is known. `began`: this
-   * very page has started it, so that what the output has asked its terminal until now is still to be answered.
-   */
-  | { type: 'attach'; request: number; run: string; offset?: number; last?: number; began?: boolean }
-  | { type: 'attach.shell'; request: number; shell: number; offset: number; began?: boolean }
-  | { type: 'detach'; stream: number }
-  | { type: 'ack'; stream: number; offset: number }
-  | { type: 'resize'; stream: number; size: Size }
-  | { type: 'shell.open'; request: number; machine: string; size: Size }
-  | { type: 'shell.close'; request: number; shell: number }
-  | { type: 'run.info'; request: number; run: string }
-  /** The rows of What can go wrong that match a failed run. */
-  | { type: 'run.troubles'; request: number; run: string }
-  /** Chooses the reader's route. */
-  | { type: 'route'; request: number; name: string }
-  | { type: 'runs'; request: number; step: string; subject: string }
-  /** Asks whether the runner is still there. */
-  | { type: 'ping'; request: number };
 
 /** What `reply.value` holds, by the type that was asked. */
 export interface Replies {
@@ -165,15 +124,3 @@ export type ServerMessage =
   | { type: 'ended'; stream: number; offset: number }
   | { type: 'reply'; request: number; value: unknown }
   | { type: 'refused'; request?: number; reason: Refusal; message: string; next?: string };
-
-interface SeriesAsk {
-  request: number;
-  what: string[];
-  from?: string;
-  to?: string;
-  route?: string;
-  stale?: boolean;
-  subjects?: string[];
-  /** Digest of the book that the page shows. */
-  book: string;
-}

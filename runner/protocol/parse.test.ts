@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeFrame, FRAME } from './frames.ts';
-import { type ClientMessage, MAX_INPUT } from './messages.ts';
+import { encodeFrame, FRAME, MAX_INPUT } from './frames.ts';
+import type { ClientMessage } from './messages.ts';
 import { parseBinary, parseText } from './parse.ts';
 
 const digest = 'a'.repeat(64);

@@ -1,7 +1,5 @@
-/** The receiver's side of the protocol: what a page sends is parsed, never believed. Server only (zod). */
 import { z } from 'zod';
-import { decodeFrame, FRAME } from './frames.ts';
-import { type ClientMessage, MAX_INPUT } from './messages.ts';
+import { decodeFrame, FRAME, MAX_INPUT } from './frames.ts';
 
 /** Ids of steps and runs, names of machines, slugs: nothing that a shell or a path could misread. */
 export const name = z.string().regex(/^(?!.*\.\.)[A-Za-z0-9][A-Za-z0-9._:/+-]{0,199}$/);
@@ -13,16 +11,11 @@ const selection = {
   route: name.optional(),
   stale: z.boolean().optional(),
   subjects: z.array(name).max(500).optional(),
+  /** Of the book that the page shows. */
   book: digest,
 };
-const request = z
-  .int()
-  .min(1)
-  .max(2 ** 31);
-const number = z
-  .int()
-  .min(0)
-  .max(2 ** 32 - 1);
+const request = z.int32().positive();
+const number = z.uint32();
 const offset = z.int().min(0);
 const size = z.strictObject({ columns: z.int().min(1).max(1000), rows: z.int().min(1).max(1000) });
 const words = z.string().max(200);
@@ -43,12 +36,15 @@ const client = z.discriminatedUnion('type', [
   }),
   asked('series', { ...selection, destroy: z.array(name).max(500).optional() }),
   asked('series.preview', selection),
+  // Runs the checks of all finished steps, as `kfs check` does.
   asked('series.check', { book: digest }),
   asked('series.stop', { id: number }),
   asked('stop', { run: name, force: z.boolean() }),
   asked('hands', { run: name }),
   asked('accept', { step: name, subject: name, digest }),
   asked('values', { step: name, subject: name }),
+  // Joins a run's output or a shell at an offset, or `last` bytes before the end. With `began`, this very page has
+  // started it, so it still has to answer what the output has asked its terminal until now.
   asked('attach', { run: name, offset: offset.optional(), last: offset.optional(), began }),
   asked('attach.shell', { shell: number, offset, began }),
   z.strictObject({ type: z.literal('detach'), stream: number }),
@@ -57,11 +53,15 @@ const client = z.discriminatedUnion('type', [
   asked('shell.open', { machine: name, size }),
   asked('shell.close', { shell: number }),
   asked('run.info', { run: name }),
+  // The rows of What can go wrong that match a failed run.
   asked('run.troubles', { run: name }),
+  // Chooses the reader's route.
   asked('route', { name }),
   asked('runs', { step: name, subject: name }),
   asked('ping', {}),
 ]);
+
+export type ClientMessage = z.infer<typeof client>;
 
 export type Parsed =
   | { ok: true; message: ClientMessage }

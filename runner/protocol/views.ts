@@ -1,37 +1,39 @@
 /**
  * What the messages carry: the book, the plan and the runs as a page needs them. THIS FILE IS IMPORTED
- * IN BOTH SERVER- AND BROWSER-SIDE CODE: types only.
+ * IN BOTH SERVER- AND BROWSER-SIDE CODE: types and constants only.
  */
+
 import type { Condition, Page, Route, Step } from '../book/manifest.ts';
 import type { Cell, Outcome, RunMode } from '../events.ts';
+import type { Host } from '../plan.ts';
+
+export const STEP_FIELDS = [
+  'id',
+  'kind',
+  'chapter',
+  'page',
+  'on',
+  'for',
+  'either',
+  'turn',
+  'destroys',
+  'handsMs',
+  'notRun',
+  'when',
+  'labOnly',
+  'drill',
+  'asked',
+  'lesson',
+  'byHand',
+  'digest',
+  'variables',
+  'needs',
+  'reboots',
+  'heading',
+] as const;
 
 /** A step without its text: the page has that already. */
-export interface StepInfo
-  extends Pick<
-    Step,
-    | 'id'
-    | 'kind'
-    | 'chapter'
-    | 'page'
-    | 'on'
-    | 'for'
-    | 'either'
-    | 'turn'
-    | 'destroys'
-    | 'handsMs'
-    | 'notRun'
-    | 'when'
-    | 'labOnly'
-    | 'drill'
-    | 'asked'
-    | 'lesson'
-    | 'byHand'
-    | 'digest'
-    | 'variables'
-    | 'needs'
-    | 'reboots'
-  > {
-  heading: { text: string; anchor: string };
+export interface StepInfo extends Pick<Step, (typeof STEP_FIELDS)[number]> {
   hasCheck: boolean;
 }
 export interface ChapterInfo {
@@ -49,14 +51,9 @@ export interface BookInfo {
   steps: StepInfo[];
   routes: Route[];
 }
-export interface MachineInfo {
-  name: string;
-  address: string;
-  roles: string[];
-}
 export interface PlanInfo {
   name: string;
-  machines: MachineInfo[];
+  machines: Omit<Host, 'power'>[];
   /** All machines are made of software. */
   lab: boolean;
   /** The fields that a route needs, and that it neither has nor declines with `none`. */

@@ -26,7 +26,7 @@ export function refuseForeign(out: string): void {
   if (foreign) throw refusal(`${out} contains ${foreign}, and no site that kfs has built`);
 }
 
-/** Editions up to 1.1.0 wrote no list. Other sites from Astro have `_astro`, too. */
+/** A site of ours is known without its list, too. Other sites from Astro have `_astro`, too. */
 const isUnlistedSite = (out: string): boolean =>
   !has(join(out, LIST)) && ['_astro', 'manifest.json', 'progress'].every(name => has(join(out, name)));
 

@@ -86,15 +86,9 @@ export class Announcer {
 }
 
 async function within(work: Promise<void>, milliseconds: number, late: () => void): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const limit = new Promise<void>(resolve => {
-    timer = setTimeout(() => {
-      late();
-      resolve();
-    }, milliseconds);
-  });
-  await Promise.race([work, limit]);
-  clearTimeout(timer);
+  const over = Promise.withResolvers<boolean>();
+  using _timer = setTimeout(over.resolve, milliseconds, true);
+  if (await Promise.race([work, over.promise])) late();
 }
 
 function report(error: unknown): void {

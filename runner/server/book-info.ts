@@ -3,54 +3,28 @@
 import type { Manifest, Step } from '../book/manifest.ts';
 import { ofLab, type Plan, undecidedOf } from '../plan.ts';
 import type { BookInfo, PlanInfo, StepInfo } from '../protocol/messages.ts';
+import { STEP_FIELDS } from '../protocol/views.ts';
 
 export function bookInfo(manifest: Manifest): BookInfo {
   return {
     digest: manifest.digest,
     parts: manifest.parts.map(({ slug, title, chapters }) => ({ slug, title, chapters })),
-    chapters: manifest.chapters.map(({ slug, title, number, part, steps, pages }) => ({
-      slug,
-      title,
-      number,
-      part,
-      steps,
-      pages: pages.map(page => ({ slug: page.slug, title: page.title, allowMs: page.allowMs })),
+    chapters: manifest.chapters.map(chapter => ({
+      ...pick(chapter, ['slug', 'title', 'number', 'part', 'steps']),
+      pages: chapter.pages.map(page => pick(page, ['slug', 'title', 'allowMs'])),
     })),
     steps: manifest.steps.map(stepInfo),
     routes: manifest.routes ?? [],
   };
 }
 
-function stepInfo(step: Step): StepInfo {
-  const { id, kind, chapter, page, on, needs, digest, variables, heading, reboots } = step;
-  return {
-    ...{
-      id,
-      kind,
-      chapter,
-      page,
-      on,
-      needs,
-      digest,
-      variables,
-      heading,
-      reboots,
-      hasCheck: step.check !== undefined,
-    },
-    ...(step.for !== undefined && { for: step.for }),
-    ...(step.either !== undefined && { either: step.either }),
-    ...(step.destroys !== undefined && { destroys: step.destroys }),
-    ...(step.handsMs !== undefined && { handsMs: step.handsMs }),
-    ...(step.turn !== undefined && { turn: step.turn }),
-    ...(step.notRun && { notRun: true }),
-    ...(step.when && { when: step.when }),
-    ...(step.labOnly && { labOnly: true }),
-    ...(step.drill && { drill: true }),
-    ...(step.asked && { asked: true }),
-    ...(step.lesson && { lesson: true }),
-    ...(step.byHand && { byHand: true }),
-  };
-}
+const stepInfo = (step: Step): StepInfo => ({
+  ...pick(step, STEP_FIELDS),
+  hasCheck: step.check !== undefined,
+});
+
+const pick = <T extends object, Key extends keyof T>(from: T, keys: readonly Key[]) =>
+  Object.fromEntries(keys.filter(key => key in from).map(key => [key, from[key]])) as Pick<T, Key>;
 
 export function planInfo(plan: Plan | null, { routes = [] }: Manifest): PlanInfo | null {
   if (!plan) return null;

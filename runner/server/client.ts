@@ -9,7 +9,7 @@ import { type Parsed, parseBinary, parseText } from '../protocol/parse.ts';
 import type { Hub, Page } from './hub.ts';
 import { type Outlet, Pump } from './pump.ts';
 import { describe, Refused } from './refused.ts';
-import { type Asker, answer, type Services } from './requests.ts';
+import { type Asker, answer } from './requests.ts';
 import type { Source } from './source.ts';
 
 /** Bytes in the socket above which output waits. */
@@ -24,17 +24,15 @@ const HELLO_WITHIN = 10_000;
 export class Client implements Page, Outlet, Asker {
   readonly hub: Hub;
   #socket: WebSocket;
-  #services: Services;
   #pumps = new Map<number, Pump>();
   #lastStream = 0;
   #greeted = false;
   #malformed = 0;
   #timer: NodeJS.Timeout;
 
-  constructor(socket: WebSocket, services: Services) {
-    this.hub = services.hub;
+  constructor(socket: WebSocket, hub: Hub) {
+    this.hub = hub;
     this.#socket = socket;
-    this.#services = services;
     this.#timer = setTimeout(() => socket.close(CLOSE.version, 'no hello'), HELLO_WITHIN);
     socket.binaryType = 'nodebuffer';
     socket.on('message', (data, binary) => this.#receive(data as Buffer, binary));
@@ -108,7 +106,7 @@ export class Client implements Page, Outlet, Asker {
   async #answer(message: Extract<ClientMessage, { request: number }>): Promise<void> {
     const { request } = message;
     try {
-      const value = await answer(this.#services, this, message);
+      const value = await answer(this.hub, this, message);
       this.send({ type: 'reply', request, value });
     } catch (error) {
       this.send({ type: 'refused', request, ...describe(error) });

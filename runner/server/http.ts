@@ -1,5 +1,7 @@
 /** Answers HTTP: headers first, then the few things that can be fetched, then the pages. GET and HEAD only. */
+
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { pipeline } from 'node:stream/promises';
 import { HELLO_PATH, RUNS_PATH, VERSION } from '../protocol/messages.ts';
 import { checkHost, checkOrigin, checkToken, type Denied, type Endpoint, tokenOfRequest } from './guard.ts';
 import type { Runs } from './runs.ts';
@@ -12,11 +14,7 @@ export interface Rooms extends Endpoint {
   pages(): { serve: Serve; scripts: string[] };
 }
 
-export async function serveRequest(
-  rooms: Rooms,
-  request: IncomingMessage,
-  response: ServerResponse,
-): Promise<void> {
+export async function serveRequest(rooms: Rooms, request: IncomingMessage, response: ServerResponse) {
   const { serve, scripts } = rooms.pages();
   harden(response, scripts, rooms.port);
   const denied = checkHost(rooms, request.headers) ?? checkOrigin(rooms, request.headers, false);
@@ -49,22 +47,7 @@ async function serveApi(
   response.setHeader('Content-Disposition', `attachment; filename="${file.name}"`);
   response.setHeader('Cache-Control', 'no-store');
   if (request.method === 'HEAD') return void response.end();
-  for await (const piece of file.pieces()) {
-    if (response.destroyed) return;
-    if (!response.write(piece)) await drained(response);
-  }
-  response.end();
-}
-
-/** Until the reader took what was written, or left. */
-function drained(response: ServerResponse): Promise<void> {
-  return new Promise(done => {
-    const end = () => {
-      response.off('drain', end).off('close', end);
-      done();
-    };
-    response.on('drain', end).on('close', end);
-  });
+  await pipeline(file.pieces(), response);
 }
 
 export function refuse(response: ServerResponse, { status, reason, message }: Denied): void {

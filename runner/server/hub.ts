@@ -36,6 +36,7 @@ export interface Page {
 export class Hub<P extends Plan = Plan> {
   readonly runner: Runner<P>;
   readonly server: string;
+  readonly paths: StatePaths;
   readonly pages = new Set<Page>();
   readonly series: Series;
   readonly shells: Shells;
@@ -45,7 +46,6 @@ export class Hub<P extends Plan = Plan> {
   planProblem: string | undefined;
   #site: SiteInfo | null = null;
   #waits: Waits;
-  #paths: StatePaths;
   #sources = new Map<string, RunSource>();
   #known = new Map<string, string>();
   #timer: NodeJS.Timeout | undefined;
@@ -53,7 +53,7 @@ export class Hub<P extends Plan = Plan> {
   #unsubscribe: () => void;
 
   constructor(runner: Runner<P>, server: string, paths: StatePaths, further?: FurtherServices) {
-    this.#paths = paths;
+    this.paths = paths;
     this.runner = runner;
     this.server = server;
     this.series = new Series(runner, series => this.broadcast({ type: 'series', series }));
@@ -75,12 +75,9 @@ export class Hub<P extends Plan = Plan> {
     this.#compare();
     return {
       ...this.further?.state(),
-      ...{ type: 'welcome', version: VERSION, server: this.server, ...this.#everything() },
-      ...{
-        series: this.series.shown(),
-        shells: this.shells.list(),
-        site: this.#site,
-      },
+      ...this.#everything(),
+      ...{ type: 'welcome', version: VERSION, server: this.server },
+      ...{ series: this.series.shown(), shells: this.shells.list(), site: this.#site },
     };
   }
 
@@ -123,7 +120,7 @@ export class Hub<P extends Plan = Plan> {
       book: bookInfo(runner.manifest()),
       plan: planInfo(runner.plan(), runner.manifest()),
       planProblem: this.planProblem ?? null,
-      route: chosenRoute(runner.manifest(), this.#paths)?.name ?? null,
+      route: chosenRoute(runner.manifest(), this.paths)?.name ?? null,
       cells: this.#views(runner.cells()),
     };
   }

@@ -53,22 +53,17 @@ const refusals: [string, Record<string, unknown> & { type: string }, string][] =
   ],
   ['a series over nothing', { type: 'series', what: ['two'], book: BOOK.digest }, 'step-unknown'],
 ];
-for (const [title, message, reason] of refusals) {
-  test(`${title} is refused by name and nothing runs`, async () => {
-    await using fixture = await serverFixture();
-    const visitor = fixture.visit();
-    await visitor.enter();
-    const answer = await visitor.ask(message);
-    assert.equal(answer.type, 'refused');
-    assert.equal(answer.reason, reason);
-    assert.deepEqual(fixture.events, []);
-  });
-}
+test('each wrong request is refused by name, and nothing runs', async () => {
+  await using fixture = await serverFixture();
+  const visitor = await fixture.page();
+  for (const [title, message, reason] of refusals)
+    assert.partialDeepStrictEqual(await visitor.ask(message), { type: 'refused', reason }, title);
+  assert.deepEqual(fixture.events, []);
+});
 
 test('after the book changed, the digest of the old text is refused and the new one runs', async () => {
   await using fixture = await serverFixture();
-  const visitor = fixture.visit();
-  await visitor.enter();
+  const visitor = await fixture.page();
   const book = testBook({ first: { 'step:alpha': { text: 'echo changed', check: 'true' } } });
   const changed = book.steps[0]!;
   fixture.runner.setManifest(book);
@@ -82,8 +77,7 @@ test('a series with a step that destroys is refused until the machine is named',
   const wipe = { destroys: 'the disk', text: 'touch wiped', check: 'test -e wiped' };
   const book = testBook({ first: { 'step:wipe': wipe } });
   await using fixture = await serverFixture(book);
-  const visitor = fixture.visit();
-  await visitor.enter();
+  const visitor = await fixture.page();
   const series = { type: 'series', what: ['part/first'], book: book.digest };
   assert.equal((await visitor.ask(series)).reason, 'confirmation-missing');
   assert.equal((await visitor.ask({ ...series, destroy: ['workstation'] })).type, 'reply');
@@ -96,8 +90,7 @@ test('a series with a step that destroys is refused until the machine is named',
 test('only the values of the variables that the step uses are told', async () => {
   const book = testBook({ first: { 'step:alpha': { text: 'echo $KFS_CLUSTER' } } });
   await using fixture = await serverFixture(book, testPlan(['etcd', 'control', 'storage', 'node']));
-  const visitor = fixture.visit();
-  await visitor.enter();
+  const visitor = await fixture.page();
   const { value } = await visitor.ask({ type: 'values', step: 'alpha', subject: 'workstation' });
   assert.deepEqual(value, { values: { KFS_CLUSTER: 'test' } });
 });
@@ -117,8 +110,7 @@ test('a message before hello, and another version, end the connection with their
 
 test('malformed messages are refused one by one, and a page of nothing else is cut off', async () => {
   await using fixture = await serverFixture();
-  const visitor = fixture.visit();
-  await visitor.enter();
+  const visitor = await fixture.page();
   visitor.socket.send('{');
   visitor.socket.send(Buffer.from([9, 9, 9]));
   await visitor.until(() => visitor.messages.filter(message => message.type === 'refused').length === 2);
@@ -130,9 +122,7 @@ test('malformed messages are refused one by one, and a page of nothing else is c
 
 test('an oversize message ends its own connection and no other', async () => {
   await using fixture = await serverFixture();
-  const [big, other] = [fixture.visit(), fixture.visit()];
-  await big.enter();
-  await other.enter();
+  const [big, other] = [await fixture.page(), await fixture.page()];
   const closed = big.closed();
   big.socket.send('x'.repeat(MAX_MESSAGE + 1));
   assert.equal(await closed, 1009);
@@ -141,8 +131,7 @@ test('an oversize message ends its own connection and no other', async () => {
 
 test('output with escape sequences, HTML and broken UTF-8 arrives as the bytes it is, in binary frames only', async () => {
   await using fixture = await serverFixture();
-  const visitor = fixture.visit();
-  await visitor.enter();
+  const visitor = await fixture.page();
   const { run, ...step } = await fixture.begin();
   const nasty = Buffer.from('\x1b]0;title\x07<script>alert(1)</script>\xff\xfe\x00', 'latin1');
   const { value } = await visitor.ask({ type: 'attach', run, offset: 0 });
@@ -158,14 +147,12 @@ test('a page that comes back joins at its last byte and gets each byte once', as
   await using fixture = await serverFixture();
   const { run, ...step } = await fixture.begin();
   await step.print('one ');
-  const before = fixture.visit();
-  await before.enter();
+  const before = await fixture.page();
   await before.ask({ type: 'attach', run, offset: 0 });
   await before.until(() => before.text(1) === 'one ');
   before.leave();
   await step.print('two ');
-  const after = fixture.visit();
-  await after.enter();
+  const after = await fixture.page();
   await after.ask({ type: 'attach', run, offset: 4 });
   await step.print('three');
   await step.end();
@@ -178,8 +165,7 @@ test('the last bytes of a long output can be asked for without the rest', async 
   await using fixture = await serverFixture();
   const { run, ...step } = await fixture.begin();
   await step.print(`${'x'.repeat(100_000)}tail`);
-  const visitor = fixture.visit();
-  await visitor.enter();
+  const visitor = await fixture.page();
   const { value } = await visitor.ask({ type: 'attach', run, last: 4 });
   assert.deepEqual(value, { stream: 1, offset: 100_000 });
   await visitor.until(() => visitor.text(1) === 'tail');
@@ -187,8 +173,7 @@ test('the last bytes of a long output can be asked for without the rest', async 
 
 test('input reaches the run it is for, and an unknown stream is refused', async () => {
   await using fixture = await serverFixture();
-  const visitor = fixture.visit();
-  await visitor.enter();
+  const visitor = await fixture.page();
   const { run, ...step } = await fixture.begin();
   await visitor.ask({ type: 'attach', run, offset: 0 });
   visitor.type(1, 'yes\n');
@@ -203,23 +188,17 @@ test('a page that does not acknowledge holds one window, and gets the rest when 
   const { run, ...step } = await fixture.begin();
   const total = 8 * WINDOW + 5;
   await step.print(Buffer.alloc(total, 'a'));
-  const visitor = fixture.visit();
-  await visitor.enter();
+  const visitor = await fixture.page();
   await visitor.ask({ type: 'attach', run, offset: 0 });
-  const received = () => visitor.frames.reduce((sum, { bytes }) => sum + bytes.length, 0);
-  await visitor.until(() => received() === WINDOW);
+  await visitor.until(() => visitor.received() === WINDOW);
   assert.equal(
     (await visitor.ask({ type: 'run.info', run })).type,
     'reply',
     'other requests are answered meanwhile',
   );
-  assert.equal(received(), WINDOW);
+  assert.equal(visitor.received(), WINDOW);
   await step.end();
-  while (received() < total) {
-    const shown = received();
-    visitor.say({ type: 'ack', stream: 1, offset: shown });
-    await visitor.until(() => received() > shown);
-  }
+  await visitor.catchUp(total);
   visitor.say({ type: 'ack', stream: 1, offset: total });
   assert.equal((await visitor.hears('ended')).offset, total);
 });
@@ -228,8 +207,7 @@ test('an acknowledgement of what was never sent opens no window', async () => {
   await using fixture = await serverFixture();
   const { run, ...step } = await fixture.begin();
   await step.print(Buffer.alloc(3 * WINDOW));
-  const visitor = fixture.visit();
-  await visitor.enter();
+  const visitor = await fixture.page();
   await visitor.ask({ type: 'attach', run, offset: 0 });
   visitor.say({ type: 'ack', stream: 1, offset: 3 * WINDOW });
   await visitor.until(() => visitor.text(1).length >= WINDOW);
@@ -244,9 +222,7 @@ test('a page that reads nothing at all is cut off, and the others notice nothing
   const heading = { text: 'h'.repeat(100_000), anchor: 'h' };
   const book = testBook({ first: { 'step:alpha': { heading, check: 'true' } } });
   await using fixture = await serverFixture(book);
-  const [asleep, awake] = [fixture.visit(), fixture.visit()];
-  await asleep.enter();
-  await awake.enter();
+  const [asleep, awake] = [await fixture.page(), await fixture.page()];
   fallAsleep(asleep);
   const { hub } = fixture.server;
   const before = process.memoryUsage().rss;
@@ -262,8 +238,7 @@ test('a page that reads nothing at all is cut off, and the others notice nothing
 test('a hundred pages see the same run to its end', async () => {
   await using fixture = await serverFixture();
   const { run, ...step } = await fixture.begin();
-  const visitors = Array.from({ length: 100 }, () => fixture.visit());
-  await Promise.all(visitors.map(visitor => visitor.enter()));
+  const visitors = await Promise.all(Array.from({ length: 100 }, fixture.page));
   await Promise.all(visitors.map(visitor => visitor.ask({ type: 'attach', run, offset: 0 })));
   for (let i = 0; i < 50; i++) await step.print(`line ${i}\r\n`);
   await step.end();
@@ -273,8 +248,7 @@ test('a hundred pages see the same run to its end', async () => {
 
 test('when the runner stops, pages are told so by the close code', async () => {
   await using fixture = await serverFixture();
-  const visitor = fixture.visit();
-  await visitor.enter();
+  const visitor = await fixture.page();
   const closed = visitor.closed();
   await fixture.server.close();
   assert.equal(await closed, CLOSE.stopping);

@@ -9,23 +9,14 @@ import { chooseRoute } from '../run/chosen-route.ts';
 import { environmentOf } from '../run/environment.ts';
 import type { Selection } from '../run/runner.ts';
 import { troublesOfRun } from '../run/troubles.ts';
-import type { StatePaths } from '../state.ts';
 import type { Hub } from './hub.ts';
 import { reaching } from './reaching.ts';
 import { Refused } from './refused.ts';
-import type { Runs } from './runs.ts';
 import { titleOf } from './series.ts';
 import type { Source } from './source.ts';
 
 /** How much of a failed run's output is compared with the tables. */
 const END_BYTES = 4096;
-
-/** What the answers are made from. */
-export interface Services {
-  hub: Hub;
-  paths: StatePaths;
-  runs: Runs;
-}
 
 /** The page that asks, as far as an answer needs it. */
 export interface Asker {
@@ -35,100 +26,105 @@ export interface Asker {
 
 type Asked<T extends AskType> = Extract<Ask, { type: T }>;
 type Answers = {
-  [T in AskType]: (services: Services, client: Asker, ask: Asked<T>) => Replies[T] | Promise<Replies[T]>;
+  [T in AskType]: (hub: Hub, client: Asker, ask: Asked<T>) => Replies[T] | Promise<Replies[T]>;
 };
 
-export function answer(services: Services, client: Asker, ask: Ask): unknown {
-  const further = services.hub.further?.questions.find(({ type }) => type === ask.type);
+export function answer(hub: Hub, client: Asker, ask: Ask): unknown {
+  const further = hub.further?.questions.find(({ type }) => type === ask.type);
   if (further) return further.answer(ask as never);
-  const handler = ANSWERS[ask.type] as (services: Services, client: Asker, ask: Ask) => unknown;
-  return handler(services, client, ask);
+  const handler = ANSWERS[ask.type] as (hub: Hub, client: Asker, ask: Ask) => unknown;
+  return handler(hub, client, ask);
 }
 
 const ANSWERS: Answers = {
-  run: async ({ hub }, _client, { step, subject, digest, mode, confirm, size }) => {
+  run: async (hub, _client, { step, subject, digest, mode, confirm, size }) => {
     assertCell(hub, step, subject, digest);
     assertPlan(hub);
-    const asked = { step, subject, digest, mode, by: 'page', ...(confirm !== undefined && { confirm }) };
-    const { run, outcome, reason } = await hub.runner.run({ ...asked, ...(size && { size }) });
+    const asked = { step, subject, digest, mode, by: 'page', confirm, size };
+    const { run, outcome, reason } = await hub.runner.run(asked);
     // The journal doesn't have a refusal that comes before the run has begun.
     if (outcome === 'refused') hub.refusals.add(asked, reason);
     return { run, outcome, reason };
   },
 
-  series: ({ hub }, _client, ask) => {
+  series: (hub, _client, ask) => {
     const selection = selectionOf(hub, ask);
     return { id: hub.series.start(selection, titleOf(hub.runner.manifest(), selection), ask.destroy ?? []) };
   },
 
-  'series.preview': ({ hub }, _client, ask) => ({ destroying: hub.runner.destroying(selectionOf(hub, ask)) }),
+  'series.preview': (hub, _client, ask) => ({ destroying: hub.runner.destroying(selectionOf(hub, ask)) }),
 
-  'series.check': ({ hub }, _client, { book }) => {
+  'series.check': (hub, _client, { book }) => {
     assertBook(hub, book);
     assertPlan(hub);
     return { id: hub.series.check() };
   },
 
-  'series.stop': ({ hub }, _client, { id }) => {
+  'series.stop': (hub, _client, { id }) => {
     hub.series.stop(id);
     return null;
   },
 
-  stop: async (services, _client, { run, force }) => {
-    assertRun(services, run);
-    await services.hub.runner.stop(run, force);
+  stop: async (hub, _client, { run, force }) => {
+    assertRun(hub, run);
+    await hub.runner.stop(run, force);
     return null;
   },
 
-  hands: (services, _client, { run }) => {
-    assertRun(services, run);
-    services.hub.runner.handsDone(run);
+  hands: (hub, _client, { run }) => {
+    assertRun(hub, run);
+    hub.runner.handsDone(run);
     return null;
   },
 
-  accept: async ({ hub }, _client, { step, subject, digest }) => {
+  accept: async (hub, _client, { step, subject, digest }) => {
     assertCell(hub, step, subject, digest);
     await hub.runner.accept(step, subject, digest);
     return null;
   },
 
-  values: ({ hub }, _client, { step, subject }) => {
+  values: (hub, _client, { step, subject }) => {
     const { variables } = assertCell(hub, step, subject);
     const environment = hub.runner.environment(step, subject);
     return { values: Object.fromEntries(variables.map(name => [name, environment[name] ?? ''])) };
   },
 
-  attach: (services, client, { run, offset, last, began }) => {
-    assertRun(services, run);
-    const source = services.hub.sourceOf(run);
+  attach: (hub, client, { run, offset, last, began }) => {
+    assertRun(hub, run);
+    const source = hub.sourceOf(run);
     const total = source.total();
     return client.attach(source, Math.min(offset ?? Math.max(0, total - (last ?? total)), total), began);
   },
 
-  'attach.shell': ({ hub }, client, { shell, offset, began }) => {
+  'attach.shell': (hub, client, { shell, offset, began }) => {
     const session = hub.shells.get(shell);
     return client.attach(session, Math.min(offset, session.total()), began);
   },
 
-  'shell.open': async ({ hub, paths }, _client, { machine, size }) => {
+  'shell.open': async (hub, _client, { machine, size }) => {
     const known =
       machine === 'workstation' || hub.runner.plan()?.machines.some(({ name }) => name === machine);
     if (!known) throw new Refused('subject-unknown', `The plan has no machine ${machine}.`);
     const on = machine === 'workstation' ? machine : 'all';
-    const env = environmentOf({ plan: hub.runner.plan(), rules: hub.runner.rules }, paths, { on }, machine);
+    const env = environmentOf(
+      { plan: hub.runner.plan(), rules: hub.runner.rules },
+      hub.paths,
+      { on },
+      machine,
+    );
     // Without a locale, readline takes the bytes of other letters for commands. sshd passes none on.
     const LANG = (machine === 'workstation' && process.env.LANG) || 'C.UTF-8';
     const open = () => hub.shells.open(machine, size, { LANG, ...env });
     return { shell: await reaching(hub.further, machine, open) };
   },
 
-  'shell.close': ({ hub }, _client, { shell }) => {
+  'shell.close': (hub, _client, { shell }) => {
     hub.shells.end(shell);
     return null;
   },
 
-  'run.info': ({ runs }, _client, { run }) => runs.info(run),
-  'run.troubles': ({ hub: { runner }, runs }, _client, { run }) => {
+  'run.info': (hub, _client, { run }) => hub.runs.info(run),
+  'run.troubles': ({ runner, runs }, _client, { run }) => {
     const { step, outcome, check, reason = '', bytes = 0 } = runs.info(run);
     if (!outcome || isGood(outcome)) return { troubles: [] };
     const end = runner.transcript(run, Math.max(0, bytes - END_BYTES), END_BYTES).bytes;
@@ -139,15 +135,15 @@ const ANSWERS: Answers = {
     };
   },
 
-  route: ({ hub, paths }, _client, { name }) => {
-    chooseRoute(hub.runner.manifest(), paths, name);
+  route: (hub, _client, { name }) => {
+    chooseRoute(hub.runner.manifest(), hub.paths, name);
     hub.announceBook();
     return null;
   },
 
-  runs: ({ hub, runs }, _client, { step, subject }) => {
+  runs: (hub, _client, { step, subject }) => {
     assertCell(hub, step, subject);
-    return { runs: runs.of(step, subject) };
+    return { runs: hub.runs.of(step, subject) };
   },
 
   ping: () => null,
@@ -170,8 +166,8 @@ function assertCell({ runner }: Hub, id: string, subject: string, digest?: strin
 }
 
 /** Joining an unknown run is an error, never a start. */
-function assertRun({ hub, runs }: Services, run: string): void {
-  if (!hub.runner.cells().some(cell => cell.run === run)) runs.info(run);
+function assertRun({ runner, runs }: Hub, run: string): void {
+  if (!runner.cells().some(cell => cell.run === run)) runs.info(run);
 }
 
 function assertNamed({ runner }: Hub, name: string): void {
@@ -194,10 +190,6 @@ function selectionOf(hub: Hub, ask: Asked<'series' | 'series.preview'>): Selecti
   assertBook(hub, ask.book);
   assertPlan(hub);
   const { what, from, to, route, stale, subjects } = ask;
-  const selection: Selection = { what, ...(from && { from }), ...(to && { to }) };
-  if (route) selection.route = route;
-  if (stale) selection.stale = true;
-  if (subjects) selection.subjects = subjects;
   for (const name of [...what, from, to]) if (name) assertNamed(hub, name);
-  return selection;
+  return { what, to, route, stale, subjects };
 }

@@ -1,6 +1,7 @@
 /** One HTTP server on 127.0.0.1: the built book, and behind the token the runner. Wiring only. */
 
 import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { KfsError } from '../../base/errors.ts';
@@ -34,13 +35,8 @@ export interface RunningServer<P extends Plan = Plan> {
   close(): Promise<void>;
 }
 
-export async function startServer<P extends Plan>({
-  runner,
-  further,
-  paths,
-  site,
-  port,
-}: ServerOptions<P>): Promise<RunningServer<P>> {
+export async function startServer<P extends Plan>(options: ServerOptions<P>): Promise<RunningServer<P>> {
+  const { runner, further, paths, site, port } = options;
   const endpoint: Endpoint = { port, token: randomBytes(32).toString('hex') };
   const hub = new Hub(runner, randomBytes(8).toString('hex'), paths, further);
   const { runs } = hub;
@@ -53,7 +49,7 @@ export async function startServer<P extends Plan>({
     const rooms = { ...endpoint, server: hub.server, runs, pages: () => pages };
     serveRequest(rooms, request, response).catch(() => response.destroy());
   });
-  const sockets = openSockets(endpoint, { hub, paths, runs });
+  const sockets = openSockets(endpoint, hub);
   http.on('upgrade', sockets.upgrade);
   try {
     endpoint.port = await listen(http, port);
@@ -94,12 +90,10 @@ const NO_PORT: Record<string, { is: string; next: string }> = {
   EACCES: { is: 'needs root', next: 'Choose one above 1023 with --port.' },
 };
 
-function listen(http: Server, port: number): Promise<number> {
-  return new Promise((done, fail) => {
-    http.once('error', (error: NodeJS.ErrnoException) => {
-      const why = NO_PORT[error.code ?? ''];
-      fail(why ? new KfsError('usage', `port ${port} ${why.is}`, { next: why.next, cause: error }) : error);
-    });
-    http.listen({ host: '127.0.0.1', port }, () => done((http.address() as AddressInfo).port));
+async function listen(http: Server, port: number): Promise<number> {
+  await once(http.listen({ host: '127.0.0.1', port }), 'listening').catch((error: NodeJS.ErrnoException) => {
+    const why = NO_PORT[error.code ?? ''];
+    throw why ? new KfsError('usage', `port ${port} ${why.is}`, { next: why.next, cause: error }) : error;
   });
+  return (http.address() as AddressInfo).port;
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { eventually } from '../machine/testing/sshd.ts';
+import { eventually } from '../../base/testing/eventually.ts';
 import { WINDOW } from '../protocol/messages.ts';
 import { RELAY, Relay } from './testing/relay.ts';
 import { BOOK, type Fixture, runMessage, serverFixture } from './testing/server-fixture.ts';
@@ -13,8 +13,7 @@ const MIB = 1024 * 1024;
 async function openTerminal(t: TestContext, fixture: Fixture) {
   process.env.SHELL = join(fixture.folder, 'relay');
   writeFileSync(process.env.SHELL, `#!/bin/bash\n${RELAY}`, { mode: 0o755 });
-  const visitor = fixture.visit();
-  await visitor.enter();
+  const visitor = await fixture.page();
   const open = { type: 'shell.open', machine: 'workstation', size: { columns: 80, rows: 24 } };
   assert.deepEqual((await visitor.ask(open)).value, { shell: 1 });
   const shell = await Relay.in(fixture.paths.work);
@@ -45,16 +44,11 @@ test('a program that prints more than its page shows is held up, and goes on whe
   await visitor.ask({ type: 'attach.shell', shell: 1, offset: 0 });
   const total = 3 * WINDOW;
   const printed = shell.print(Buffer.alloc(total, 'a'));
-  const received = () => visitor.frames.reduce((sum, { bytes }) => sum + bytes.length, 0);
-  await visitor.until(() => received() > MIB / 2);
+  await visitor.until(() => visitor.received() > MIB / 2);
   // While a whole step runs, a program that nothing holds up would print the rest.
   await visitor.ask(runMessage(BOOK, 'alpha'));
   assert.ok(session.total() < MIB);
-  while (received() < total) {
-    const shown = received();
-    visitor.say({ type: 'ack', stream: 1, offset: shown });
-    await visitor.until(() => received() > shown);
-  }
+  await visitor.catchUp(total);
   await printed;
 });
 
@@ -71,8 +65,7 @@ test('when nobody looks, the newest mebibyte is kept and the program is not held
 
 test('closing a terminal ends its program and every page sees it', async t => {
   await using fixture = await serverFixture();
-  const other = fixture.visit();
-  await other.enter();
+  const other = await fixture.page();
   const { visitor, shell } = await openTerminal(t, fixture);
   assert.ok(shell.isRunning());
   await visitor.ask({ type: 'shell.close', shell: 1 });

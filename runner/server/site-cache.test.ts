@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { prepareSite } from './site-cache.ts';
 
-function fixture() {
-  const dir = mkdtempSync(join(tmpdir(), 'kfs-site-'));
+function fixture(t: TestContext) {
+  const dir = tempFolder(t);
   const checkout = join(dir, 'checkout');
   const book = join(dir, 'book');
   mkdirSync(join(checkout, 'styles'), { recursive: true });
@@ -20,11 +20,11 @@ function fixture() {
     writeFileSync(join(out, 'index.html'), '<script>1</script>');
   };
   const sources = { checkout, book, cache: join(dir, 'cache'), build };
-  return { dir, sources, builds, [Symbol.dispose]: () => rmSync(dir, { recursive: true }) };
+  return { sources, builds };
 }
 
-test('the site is built once, and again when a chapter or a style changes', async () => {
-  using site = fixture();
+test('the site is built once, and again when a chapter or a style changes', async t => {
+  const site = fixture(t);
   const first = await prepareSite(site.sources);
   assert.match(first.scripts[0] ?? '', /^'sha256-/);
   assert.deepEqual(await prepareSite(site.sources), first);
@@ -36,8 +36,8 @@ test('the site is built once, and again when a chapter or a style changes', asyn
   assert.equal(site.builds.length, 3);
 });
 
-test('going back to an earlier text builds nothing', async () => {
-  using site = fixture();
+test('going back to an earlier text builds nothing', async t => {
+  const site = fixture(t);
   const first = await prepareSite(site.sources);
   writeFileSync(join(site.sources.book, 'content', 'a.mdx'), 'two');
   await prepareSite(site.sources);
@@ -46,8 +46,8 @@ test('going back to an earlier text builds nothing', async () => {
   assert.equal(site.builds.length, 2);
 });
 
-test('a build that was cut short is done again, and old ones are forgotten', async () => {
-  using site = fixture();
+test('a build that was cut short is done again, and old ones are forgotten', async t => {
+  const site = fixture(t);
   const broken = { ...site.sources, build: () => Promise.reject(new Error('cut short')) };
   await assert.rejects(prepareSite(broken), /cut short/);
   await prepareSite(site.sources);

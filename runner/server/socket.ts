@@ -1,4 +1,5 @@
 /** Accepts WebSockets: everything is decided on the raw request, before the upgrade. */
+
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
@@ -13,20 +14,14 @@ import {
   speaksOurProtocol,
   tokenOfSocket,
 } from './guard.ts';
-import type { Services } from './requests.ts';
+import type { Hub } from './hub.ts';
 
 /** Pages at once; tabs, not users. */
 const MOST_PAGES = 256;
 /** A page that does not answer for two of these is gone: a closed lid, a dropped tunnel. */
 const HEARTBEAT = 20_000;
 
-export interface Sockets {
-  upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void;
-  /** Says goodbye to every page and waits, briefly, until they have heard it. */
-  close(): Promise<void>;
-}
-
-export function openSockets(endpoint: Endpoint, services: Services): Sockets {
+export function openSockets(endpoint: Endpoint, hub: Hub) {
   const sockets = new WebSocketServer({
     noServer: true,
     maxPayload: MAX_MESSAGE,
@@ -37,15 +32,16 @@ export function openSockets(endpoint: Endpoint, services: Services): Sockets {
   const heartbeat = setInterval(() => beat(sockets, alive), HEARTBEAT);
 
   return {
-    upgrade(request, socket, head) {
+    upgrade(request: IncomingMessage, socket: Duplex, head: Buffer) {
       const denied = checkUpgrade(endpoint, request, sockets.clients.size);
       if (denied) return turnAway(socket, denied);
       sockets.handleUpgrade(request, socket, head, page => {
         alive.add(page);
         page.on('pong', () => alive.add(page));
-        new Client(page, services);
+        new Client(page, hub);
       });
     },
+    /** Says goodbye to every page and waits, briefly, until they have heard it. */
     async close() {
       clearInterval(heartbeat);
       sockets.close();
@@ -81,15 +77,10 @@ function turnAway(socket: Duplex, { status, reason, message }: Denied): void {
   );
 }
 
-function sayGoodbye(page: WebSocket): Promise<void> {
-  return new Promise(done => {
-    const impatient = setTimeout(() => page.terminate(), 500);
-    page.once('close', () => {
-      clearTimeout(impatient);
-      done();
-    });
-    page.close(CLOSE.stopping, 'the runner stops');
-  });
+async function sayGoodbye(page: WebSocket): Promise<void> {
+  using _impatient = setTimeout(() => page.terminate(), 500);
+  page.close(CLOSE.stopping, 'the runner stops');
+  await new Promise(done => page.once('close', done));
 }
 
 function beat(sockets: WebSocketServer, alive: WeakSet<WebSocket>): void {

@@ -1,5 +1,5 @@
 /** Watches the book and the plan, and tells the runner and the pages when they change. */
-import { existsSync, type FSWatcher, mkdirSync, watch } from 'node:fs';
+import { existsSync, mkdirSync, watch } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { formatError } from '../../base/errors.ts';
 import type { Manifest } from '../book/manifest.ts';
@@ -25,24 +25,22 @@ const SETTLE = 150;
 
 /** Returns the end of it. */
 export function watchBookAndPlan(watched: Watched): () => void {
-  const book = new Pending(() => bookChanged(watched));
-  const plan = new Pending(async () => planChanged(watched));
+  const stop = new AbortController();
+  const book = debounced(() => bookChanged(watched), stop.signal);
+  const plan = debounced(() => planChanged(watched), stop.signal);
   mkdirSync(dirname(watched.planFile), { recursive: true, mode: 0o700 });
   const name = basename(watched.planFile);
   // A bare folder of chapters may hold the state directory, `.kfs`, which changes with every run.
-  const onBook = (_event: string, file: string | null) => file?.startsWith('.') || book.soon();
+  const onBook = (_event: string, file: string | null) => file?.startsWith('.') || book();
   const watchers = [
-    ...(existsSync(watched.content) ? [watch(watched.content, { recursive: true }, onBook)] : []),
+    ...(existsSync(watched.content)
+      ? [watch(watched.content, { recursive: true, signal: stop.signal }, onBook)]
+      : []),
     // The folder, not the file: a file that is replaced is another one.
-    watch(dirname(watched.planFile), (_event, file) => file === name && plan.soon()),
+    watch(dirname(watched.planFile), { signal: stop.signal }, (_event, file) => file === name && plan()),
   ];
   for (const watcher of watchers) watcher.on('error', () => {});
-  return () => end(watchers, [book, plan]);
-}
-
-function end(watchers: FSWatcher[], pending: Pending[]): void {
-  for (const watcher of watchers) watcher.close();
-  for (const each of pending) each.cancel();
+  return () => stop.abort();
 }
 
 /** Texts first, so that nothing old is run; the pages follow when they are built. */
@@ -83,25 +81,12 @@ export function planChanged({ hub, loadPlan }: Pick<Watched, 'hub' | 'loadPlan'>
 }
 
 /** One piece of work, some time after the last call, never twice at once. */
-class Pending {
-  #work: () => Promise<void>;
-  #timer: NodeJS.Timeout | undefined;
-  #running: Promise<void> = Promise.resolve();
-  #cancelled = false;
-
-  constructor(work: () => Promise<void>) {
-    this.#work = work;
-  }
-
-  soon(): void {
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => {
-      this.#running = this.#running.then(() => (this.#cancelled ? undefined : this.#work()));
-    }, SETTLE);
-  }
-
-  cancel(): void {
-    this.#cancelled = true;
-    clearTimeout(this.#timer);
-  }
+function debounced(work: () => unknown, signal: AbortSignal): () => void {
+  let timer: NodeJS.Timeout | undefined;
+  let running: Promise<unknown> = Promise.resolve();
+  signal.addEventListener('abort', () => clearTimeout(timer));
+  return () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => (running = running.then(() => signal.aborted || work())), SETTLE);
+  };
 }

@@ -1,16 +1,18 @@
 /** The hosts that the contract of `Machine` is tested on, and a recorder of a job's output. */
-import { mkdtempSync, rmSync } from 'node:fs';
+
+import { mkdtempSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, describe } from 'node:test';
+import { after, before, describe, type TestContext } from 'node:test';
 import { localMachine } from '../local.ts';
-import type { Chunk, Ending, Job, Machine } from '../machine.ts';
+import type { Chunk, Job, Machine } from '../machine.ts';
 import { sshMachine } from '../ssh.ts';
 import type { Recipe } from './process.ts';
 import { cannotRunSshd, TestSshd } from './sshd.ts';
 
 interface TestHost {
-  /** Another runner's view of the same host. Closed by `end`. */
+  /** Another runner's view of the same host. */
   machine(): Machine;
   /** Where jobs are kept there. */
   root: string;
@@ -19,15 +21,9 @@ interface TestHost {
   end(): Promise<void>;
 }
 
-interface TestHostKind {
-  name: string;
-  skip: string | false;
-  make(): Promise<TestHost>;
-}
-
-const HOSTS: TestHostKind[] = [
-  { name: 'the workstation', skip: false, make: localHost },
-  { name: 'a machine over ssh', skip: cannotRunSshd(), make: sshHost },
+const HOSTS = [
+  { name: 'the workstation', skip: false, open: workstation },
+  { name: 'a machine over ssh', skip: cannotRunSshd(), open: overSsh },
 ];
 
 /** What a suite works on: a host, and a runner's view of it. There while its tests run. */
@@ -41,52 +37,46 @@ export function onEachHost(what: string, tests: (on: Grounds) => void): void {
   for (const kind of HOSTS) {
     describe(`${what} ${kind.name}`, { skip: kind.skip, timeout: 900_000 }, () => {
       const on = {} as Grounds;
+      const machines: Machine[] = [];
       before(async () => {
-        on.host = await kind.make();
+        const host = await kind.open();
+        on.host = { ...host, machine: () => machines[machines.push(host.machine()) - 1]! };
         on.machine = on.host.machine();
       });
-      after(() => on.host?.end());
+      after(() => Promise.all(machines.map(machine => machine.close())).then(on.host?.end));
       tests(on);
     });
   }
 }
 
-async function localHost(): Promise<TestHost> {
+async function workstation(): Promise<TestHost> {
   const dir = mkdtempSync(join(tmpdir(), 'kfs-local-'));
-  const machines: Machine[] = [];
   const paths = { spool: join(dir, 'jobs'), workdir: join(dir, 'work') };
   return {
     root: paths.spool,
     recipe: { module: 'local.ts', expression: `localMachine('workstation', ${JSON.stringify(paths)})` },
-    machine() {
-      machines.push(localMachine('workstation', paths));
-      return machines.at(-1)!;
-    },
-    async end() {
-      await Promise.all(machines.map(machine => machine.close()));
-      rmSync(dir, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
-    },
+    machine: () => localMachine('workstation', paths),
+    end: () => rm(dir, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 }),
   };
 }
 
-async function sshHost(): Promise<TestHost> {
+async function overSsh(): Promise<TestHost> {
   const sshd = await TestSshd.start();
-  const machines: Machine[] = [];
+  const target = { name: sshd.name, configFile: sshd.configFile };
   return {
     root: join(sshd.dir, 'home', '.local', 'state', 'kfs'),
-    recipe: {
-      module: 'ssh.ts',
-      expression: `sshMachine(${JSON.stringify({ name: sshd.name, configFile: sshd.configFile })})`,
-    },
-    machine() {
-      machines.push(sshMachine(sshd));
-      return machines.at(-1)!;
-    },
-    async end() {
-      await Promise.all(machines.map(machine => machine.close()));
-      await sshd.stop();
-    },
+    recipe: { module: 'ssh.ts', expression: `sshMachine(${JSON.stringify(target)})` },
+    machine: () => sshMachine(target),
+    end: () => sshd.stop(),
   };
+}
+
+/** A workstation that ends with the test. */
+export async function testWorkstation(t: TestContext): Promise<Machine> {
+  const host = await workstation();
+  const machine = host.machine();
+  t.after(() => machine.close().then(host.end));
+  return machine;
 }
 
 let count = 0;
@@ -122,16 +112,29 @@ export class Recorder {
   }
 }
 
-/** Starts a job and follows it to its end. */
-export async function runJob(
-  machine: Machine,
-  script: string,
-  more: Partial<Job> = {},
-): Promise<{ text: string; bytes: Buffer; ending: Ending }> {
+/** Follows a job from its first byte. */
+export function watch(machine: Machine, id: string) {
+  const seen = new Recorder();
+  return { id, seen, ending: machine.follow(id, 0, seen.sink) };
+}
+
+/** Starts a job and follows it. Resolves once it has printed `ready`. */
+export async function begin(machine: Machine, script: string, ready = '', more?: Partial<Job>) {
   const it = job(script, more);
-  const recorder = new Recorder();
   await machine.start(it);
-  const ending = await machine.follow(it.id, 0, recorder.sink);
-  await machine.forget(it.id);
-  return { text: recorder.text, bytes: recorder.bytes, ending };
+  const watched = watch(machine, it.id);
+  await watched.seen.until(ready);
+  return watched;
+}
+
+/** Follows a job from its first byte to its end. */
+export async function collect(machine: Machine, id: string) {
+  const { seen, ending } = watch(machine, id);
+  return { ending: await ending, text: seen.text, bytes: seen.bytes };
+}
+
+export async function runJob(machine: Machine, script: string, more?: Partial<Job>) {
+  const it = job(script, more);
+  await machine.start(it);
+  return collect(machine, it.id).finally(() => machine.forget(it.id));
 }

@@ -1,7 +1,9 @@
 /** A second runner: another node process with a machine of its own, that a test can kill. */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
+
+import { on } from 'node:events';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { execa } from 'execa';
 
 /** How another process makes the same machine: a module of this folder, and an expression with its exports. */
 export interface Recipe {
@@ -9,37 +11,24 @@ export interface Recipe {
   expression: string;
 }
 
-export interface OtherProcess {
-  /** Resolves when its output contains the text. */
-  said(text: string): Promise<void>;
-  /** SIGKILL, and its end. */
-  kill(): Promise<void>;
-}
-
 /** `code` is a module's text that has `machine`. */
-export function anotherProcess({ module, expression }: Recipe, code: string): OtherProcess {
+export function anotherProcess({ module, expression }: Recipe, code: string) {
   const url = new URL(`file://${join(import.meta.dirname, '..', module)}`).href;
   const text = `import * as made from ${JSON.stringify(url)}; const machine = made.${expression}; ${code}`;
-  const child = spawn(process.execPath, ['--input-type=module', '-e', text], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  let output = '';
-  const exited = once(child, 'exit');
-  child.stdout.on('data', (bytes: Buffer) => {
-    output += bytes.toString();
+  const child = execa(process.execPath, ['--input-type=module', '-e', text], {
+    stderr: 'inherit',
+    reject: false,
   });
   return {
-    async said(text) {
-      while (!output.includes(text)) {
-        await Promise.race([
-          once(child.stdout, 'data'),
-          exited.then(() => Promise.reject(new Error(`it ended: ${output}`))),
-        ]);
-      }
+    /** Resolves when it has printed a line with this text. */
+    async said(text: string): Promise<void> {
+      for await (const [line] of on(createInterface(child.stdout), 'line', { close: ['close'] }))
+        if (line.includes(text)) return;
+      throw new Error(`it ended without saying ${text}`);
     },
-    async kill() {
+    async kill(): Promise<void> {
       child.kill('SIGKILL');
-      await exited;
+      await child;
     },
   };
 }

@@ -1,5 +1,7 @@
 /** Looking at, and ending, processes of this host by their ids. */
+
 import { readdirSync, readFileSync } from 'node:fs';
+import { execaSync } from 'execa';
 
 /** Processes of that name below `root`. */
 export function descendants(root: number, name: string): number[] {
@@ -48,3 +50,5 @@ export function signal(pid: number, name: NodeJS.Signals): void {
     // it has just ended
   }
 }
+
+export const commandLines = (): string[] => execaSync('ps', ['-eo', 'args'], { lines: true }).stdout;

@@ -103,14 +103,13 @@ async function record(
   await core.emit({ type: 'run.output', at: Date.now(), run: active.run, offset, bytes });
 }
 
-async function recordExit(
+export async function recordExit(
   core: Core,
   active: ActiveRun,
   transcript: TranscriptWriter,
-  ending: Exclude<Ending, { how: 'interrupted' }>,
+  { status, durationMs }: { status: number; durationMs: number },
 ): Promise<void> {
   if (core.history.run(active.run)?.exited) return;
-  const { status, durationMs } = ending;
   const length = { bytes: transcript.length, sha256: transcript.sha256() };
   await core.emit({ type: 'run.exited', at: Date.now(), run: active.run, status, ...length, durationMs });
 }

@@ -4,13 +4,14 @@
  */
 
 import { readTranscript, TranscriptWriter } from '../../journal/transcript.ts';
+import type { Ending } from '../../machine/machine.ts';
 import { ofLab } from '../../plan.ts';
 import type { ActiveRun, Verdict } from '../active-run.ts';
 import type { RunRecord } from '../cells/history.ts';
 import type { Core } from '../core.ts';
 import { refusal } from './conclude.ts';
 import { guardErase } from './erase-guard.ts';
-import { follow, start, unheard, verdictOf } from './execute.ts';
+import { follow, recordExit, start, unheard, verdictOf } from './execute.ts';
 import { exerciseRefusal } from './exercise.ts';
 import { flushSubject } from './flush.ts';
 import { secondFounding } from './founding.ts';
@@ -175,24 +176,12 @@ async function gate(core: Core, active: ActiveRun, asked: Asked): Promise<Verdic
 
 async function recordGate(core: Core, active: ActiveRun, looked: Looked, durationMs: number): Promise<void> {
   const { run, fields } = active;
-  const transcript = new TranscriptWriter(core.paths, run, { startedAt: fields.startedAt, ...fields.size });
-  try {
-    // It ran without a terminal; a terminal will show it.
-    const bytes = Buffer.from(looked.output.replace(/\r?\n/g, '\r\n'));
-    transcript.write(bytes);
-    if (bytes.length > 0) await core.emit({ type: 'run.output', at: Date.now(), run, offset: 0, bytes });
-    const length = { bytes: transcript.length, sha256: transcript.sha256() };
-    await core.emit({
-      type: 'run.exited',
-      at: Date.now(),
-      run,
-      status: looked.status,
-      ...length,
-      durationMs,
-    });
-  } finally {
-    transcript.close();
-  }
+  using transcript = new TranscriptWriter(core.paths, run, { startedAt: fields.startedAt, ...fields.size });
+  // It ran without a terminal; a terminal will show it.
+  const bytes = Buffer.from(looked.output.replace(/\r?\n/g, '\r\n'));
+  transcript.write(bytes);
+  if (bytes.length > 0) await core.emit({ type: 'run.output', at: Date.now(), run, offset: 0, bytes });
+  await recordExit(core, active, transcript, { status: looked.status, durationMs });
 }
 
 /** On a cluster that somebody means to keep, a rehearsal would stand for what was never done. */
@@ -218,7 +207,7 @@ const orKeep = (step: string, stale: string) =>
   `or accept the step and keep everything (\`kfs accept ${step}\`), because the step is done and only stale (${stale})`;
 
 /** A restart ends the shell that asked for it, by a signal or without a word. */
-function restartExplains(active: ActiveRun, ending: Awaited<ReturnType<typeof follow>>): boolean {
+function restartExplains(active: ActiveRun, ending: Ending): boolean {
   if (!active.step.reboots) return false;
   return (
     ending.how === 'interrupted' || (ending.how === 'exited' && (ending.status > 128 || ending.status === 0))

@@ -33,13 +33,7 @@ export async function resume(core: Core): Promise<void> {
     const looked = Promise.withResolvers<void>();
     const result = rejoin(core, record.started.run, looked.resolve);
     // A host that refuses leaves the run as it is; it is looked for again when somebody asks.
-    return Promise.race([
-      looked.promise,
-      result.then(
-        () => {},
-        () => {},
-      ),
-    ]);
+    return Promise.race([looked.promise, result.catch(() => {})]);
   });
   await Promise.race([Promise.all(looks), sleep(FIRST_LOOK, undefined, { ref: false })]);
 }
@@ -167,13 +161,9 @@ async function sweep(core: Core, active: ActiveRun, jobs: JobStatus[]): Promise<
 async function collectAgain(core: Core, active: ActiveRun, { started, exited }: RunRecord): Promise<void> {
   if (!exited || readTranscript(core.paths, started.run, 0, 0).total >= exited.bytes) return;
   const header = { startedAt: started.at, columns: 120, rows: 32 };
-  const transcript = new TranscriptWriter(core.paths, started.run, header);
-  try {
-    transcript.restart();
-    await active.machine.follow(started.run, 0, ({ bytes }) => transcript.write(bytes), core.detached);
-  } finally {
-    transcript.close();
-  }
+  using transcript = new TranscriptWriter(core.paths, started.run, header);
+  transcript.restart();
+  await active.machine.follow(started.run, 0, ({ bytes }) => transcript.write(bytes), core.detached);
 }
 
 /** Looks again, after a while, for a run whose end is not known. */

@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { KfsError } from '../../../base/errors.ts';
 import type { Step } from '../../book/manifest.ts';
-import { ActiveRun } from '../active-run.ts';
+import { ActiveRun, type Verdict } from '../active-run.ts';
 import { hostOf } from '../cells/subjects.ts';
 import type { Core } from '../core.ts';
 import { usedBy } from '../environment.ts';
@@ -40,6 +40,11 @@ export async function runCell(core: Core, request: RunRequest & Asked): Promise<
     const cause = error.code === 'machine-locked' ? (core.unrecorded ?? error) : error;
     return { ...result, ...refusal(cause) };
   }
+}
+
+/** The result for a cell that a series hasn't begun. */
+export function withoutRun({ id }: Step, subject: string, result: Verdict & Partial<RunResult>): RunResult {
+  return { run: newRunId(), step: id, subject, durationMs: 0, ...result };
 }
 
 /** Sortable by time, file-name safe, short enough for a unit's name. */

@@ -69,11 +69,12 @@ export class FinishedChapters {
   /** `queued` are the steps that are left, and begin with one of the chapter. */
   async has(queued: Planned[]): Promise<boolean> {
     const { chapter } = queued[0]!.step;
-    const own = queued.filter(({ step }) => step.chapter === chapter);
-    const seems = () => isFinished(this.#core, own, this.#selection, this.#options);
-    // The machines' answers may have changed the journal.
-    if (!this.#finished.has(chapter))
+    if (!this.#finished.has(chapter)) {
+      const own = queued.filter(({ step }) => step.chapter === chapter);
+      const seems = () => isFinished(this.#core, own, this.#selection, this.#options);
+      // The machines' answers may have changed the journal.
       this.#finished.set(chapter, seems() && (await this.#machinesRespond()) && seems());
+    }
     return this.#finished.get(chapter)!;
   }
 

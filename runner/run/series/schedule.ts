@@ -1,7 +1,8 @@
 /** In which order a series visits the machines: side by side for one step, or one after the other for a turn. */
+
 import type { Step } from '../../book/manifest.ts';
 import { isGood } from '../../events.ts';
-import { newRunId } from '../attempt/run-cell.ts';
+import { withoutRun } from '../attempt/run-cell.ts';
 import type { Core } from '../core.ts';
 import { problemsOf } from '../health.ts';
 import type { RunResult, SeriesOptions } from '../runner.ts';
@@ -78,12 +79,5 @@ async function unwellFirst({ core, options }: Work, turn: Planned[], subjects: s
 }
 
 /** What runs on the other machines must stay up until the one before them is well again. */
-const heldUp = (step: Step, subject: string, reason: string): RunResult => ({
-  run: newRunId(),
-  step: step.id,
-  subject,
-  outcome: 'refused',
-  code: 'needs-unproven',
-  reason,
-  durationMs: 0,
-});
+const heldUp = (step: Step, subject: string, reason: string): RunResult =>
+  withoutRun(step, subject, { outcome: 'refused', code: 'needs-unproven', reason });

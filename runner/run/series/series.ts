@@ -5,7 +5,7 @@ import type { Step } from '../../book/manifest.ts';
 import { isGood } from '../../events.ts';
 import { newVersionRefusal } from '../attempt/new-version.ts';
 import { endOfOthersLeft } from '../attempt/resume.ts';
-import { newRunId, runCell } from '../attempt/run-cell.ts';
+import { runCell, withoutRun } from '../attempt/run-cell.ts';
 import { latest } from '../cells/fold.ts';
 import { hostOf, keyOf } from '../cells/subjects.ts';
 import type { Core } from '../core.ts';
@@ -181,14 +181,7 @@ async function runOne(
   // A step by itself is refused while another one is there; a series takes its turn.
   await endOfOthersLeft(core, step, hostOf(step, subject), by);
   if (options.signal?.aborted)
-    return {
-      run: newRunId(),
-      step: step.id,
-      subject,
-      outcome: 'stopped',
-      reason: 'you stopped the steps',
-      durationMs: 0,
-    };
+    return withoutRun(step, subject, { outcome: 'stopped', reason: 'you stopped the steps' });
   const looksOnly = options.twice && step.kind === 'step';
   return run(core, {
     ...request,
@@ -232,15 +225,8 @@ function happened(
   return options.twice ? wouldRun(step, subject, "the one-time step hasn't run with this text") : undefined;
 }
 
-const nothingToDo = (run: string, step: Step, subject: string, reason: string): RunResult => ({
-  run,
-  step: step.id,
-  subject,
-  outcome: 'proven',
-  reason,
-  fromJournal: true,
-  durationMs: 0,
-});
+const nothingToDo = (run: string, step: Step, subject: string, reason: string): RunResult =>
+  withoutRun(step, subject, { run, outcome: 'proven', reason, fromJournal: true });
 
 /** In a second run nothing may need to run. */
 function again(core: Core, step: Step, subject: string, options: SeriesOptions): RunResult | undefined {
@@ -249,14 +235,8 @@ function again(core: Core, step: Step, subject: string, options: SeriesOptions):
   return stale === undefined ? undefined : wouldRun(step, subject, stale);
 }
 
-const wouldRun = (step: Step, subject: string, why: string): RunResult => ({
-  run: newRunId(),
-  step: step.id,
-  subject,
-  outcome: 'check-failed',
-  reason: `would run again: ${why}`,
-  durationMs: 0,
-});
+const wouldRun = (step: Step, subject: string, why: string): RunResult =>
+  withoutRun(step, subject, { outcome: 'check-failed', reason: `would run again: ${why}` });
 
 /** The cells that `runSeries` would visit. */
 export function preview(core: Core, asked: Selection, options?: SeriesOptions): Previewed[] {

@@ -1,8 +1,9 @@
 /** A real program on a real terminal, which prints what a test gives it and writes down what is typed. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { join } from 'node:path';
-import { eventually } from '../../machine/testing/sshd.ts';
+import { eventually } from '../../../base/testing/eventually.ts';
 
 /** The terminal is raw, so it changes no byte in either direction. */
 export const RELAY = `stty raw -echo

@@ -3,9 +3,9 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { eventually } from '../../../base/testing/eventually.ts';
 import type { Manifest } from '../../book/manifest.ts';
 import type { RunEvent } from '../../events.ts';
-import { eventually } from '../../machine/testing/sshd.ts';
 import { createRunner } from '../../run/engine.ts';
 import { testBook } from '../../run/testing/book.ts';
 import type { TestPlan } from '../../run/testing/plan.ts';
@@ -44,6 +44,11 @@ export async function serverFixture(
   const server = await startServer({ runner, further, paths, site: await writeSite(folder), port: 0 });
   const address = addressOf(server.url);
   const cleanups: (() => unknown)[] = [];
+  function visit(knock?: Knock): Visitor {
+    const visitor = new Visitor(address, knock);
+    cleanups.push(() => visitor.leave());
+    return visitor;
+  }
   return {
     runner,
     server,
@@ -52,9 +57,11 @@ export async function serverFixture(
     paths,
     /** What the engine has announced. */
     events,
-    visit(knock?: Knock): Visitor {
-      const visitor = new Visitor(address, knock);
-      cleanups.push(() => visitor.leave());
+    visit,
+    /** A visitor who has been welcomed. */
+    async page(): Promise<Visitor> {
+      const visitor = visit();
+      await visitor.enter();
       return visitor;
     },
     /** Starts the step `relay` of `BOOK`, which runs until `end`. */

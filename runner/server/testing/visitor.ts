@@ -1,6 +1,8 @@
 /** A visitor of the server for its tests: real sockets, any header, every message kept. */
+
 import { once } from 'node:events';
-import { request } from 'node:http';
+import { type IncomingMessage, request } from 'node:http';
+import { text } from 'node:stream/consumers';
 import { WebSocket } from 'ws';
 import { decodeFrame, encodeFrame, FRAME } from '../../protocol/frames.ts';
 import {
@@ -21,31 +23,11 @@ export const addressOf = (url: string): Address => {
   return { port: Number(port), token: hash.slice('#token='.length) };
 };
 
-export interface Answer {
-  status: number;
-  headers: Record<string, string | string[] | undefined>;
-  body: string;
-}
-
 /** A raw request: no URL is tidied up on the way, no header added but Host. */
-export async function fetchRaw(
-  port: number,
-  path: string,
-  headers: Record<string, string> = {},
-  method = 'GET',
-): Promise<Answer> {
-  const asked = request({
-    host: '127.0.0.1',
-    port,
-    path,
-    method,
-    headers: { host: `127.0.0.1:${port}`, ...headers },
-  });
-  asked.end();
-  const [response] = await once(asked, 'response');
-  let body = '';
-  for await (const chunk of response) body += chunk;
-  return { status: response.statusCode, headers: response.headers, body };
+export async function fetchRaw(port: number, path: string, headers = {}, method = 'GET') {
+  const asked = request({ host: '127.0.0.1', port, path, method, headers }).end();
+  const [response] = (await once(asked, 'response')) as [IncomingMessage];
+  return { status: response.statusCode, headers: response.headers, body: await text(response) };
 }
 
 /** A reply or a refusal. */
@@ -149,6 +131,19 @@ export class Visitor {
     return Buffer.concat(
       this.frames.filter(frame => frame.stream === stream).map(({ bytes }) => bytes),
     ).toString();
+  }
+
+  /** How many bytes of output have come. */
+  received(): number {
+    return this.frames.reduce((sum, { bytes }) => sum + bytes.length, 0);
+  }
+
+  /** Acknowledges the first stream's output until so many bytes have come. */
+  async catchUp(total: number): Promise<void> {
+    for (let shown = this.received(); shown < total; shown = this.received()) {
+      this.say({ type: 'ack', stream: 1, offset: shown });
+      await this.until(() => this.received() > shown);
+    }
   }
 
   leave(): void {

@@ -11,7 +11,7 @@ import { TEST_RULES, testPlan } from '../../run/testing/plan.ts';
 import { scriptedMachine } from '../../run/testing/scripted-machine.ts';
 import { statePaths } from '../../state.ts';
 import { Hub } from '../hub.ts';
-import { type Asker, answer, type Services } from '../requests.ts';
+import { type Asker, answer } from '../requests.ts';
 import { planChanged } from '../watch.ts';
 
 export const STEPS = ['one', 'two', 'three'];
@@ -59,9 +59,8 @@ export class World {
 
   /** Asks as a page does. Like a page, it doesn't wait for a run to end. Resolves with whether it was accepted. */
   async ask<T extends AskType>(question: Question<T>): Promise<boolean> {
-    const services = { hub: this.hub, paths: this.#paths, runs: this.hub.runs } as Services;
     try {
-      await answer(services, {} as Asker, { ...question, request: 1 } as unknown as Ask);
+      await answer(this.hub, {} as Asker, { ...question, request: 1 } as unknown as Ask);
       return true;
     } catch {
       return false;

@@ -4,14 +4,14 @@ import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { tempFolder } from '../base/testing/temp-folder.ts';
+import { CHECKOUT } from '../runner/state.ts';
 
-const CHECKOUT = resolve(import.meta.dirname, '..');
 /** npm fetches everything anew, twice; on a busy host that takes long. */
 const PATIENCE = { timeout: 20 * 60_000 };
 const CHAPTER = 'before/how-to-read';

@@ -1,16 +1,15 @@
 /** What the installer does to a disk that is not empty: the book's own image, on a machine that starts in seconds. */
+
 import assert from 'node:assert/strict';
-import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { after, before, describe, test } from 'node:test';
+import { before, describe, test } from 'node:test';
 import { ensureBuilder } from '../software/builder/builder.ts';
 import { copySparse } from './disks.ts';
-import type { Lab } from './lab.ts';
 import { machinePaths } from './paths.ts';
 import type { LabPlan } from './spec.ts';
 import { installFrom, loginOf, refusalOf, start, stickFor } from './testing/real-image.ts';
-import { closedLab, noLab, planOf } from './testing/support.ts';
+import { noLab, planOf, testLab } from './testing/support.ts';
 
 /** Large enough for all partitions; the files are sparse. */
 const SETTINGS = { memory: 1024, disk: 40, data: 1 };
@@ -21,21 +20,14 @@ size=64MiB, name=family, type=L'
 mke2fs -q -t ext4 -L photos -E offset=1048576 disk0.img 64M`;
 
 describe('the installer', { skip: noLab, timeout: 3_600_000 }, () => {
-  let folder: string;
-  let lab: Lab;
+  const { folder, lab } = testLab();
   let plan: LabPlan;
   const disk = () => machinePaths(lab.paths, 'n1').disk(0);
   const changed = async (file: string) => (await stat(file)).mtimeMs;
 
   before(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'kfs-disk-guard-'));
-    lab = closedLab(join(folder, 'lab'));
     plan = await planOf(folder, 1);
     await lab.up({ plan, settings: SETTINGS });
-  });
-  after(async () => {
-    await lab?.down({ erase: true });
-    await rm(folder, { recursive: true, force: true });
   });
 
   test('stops before a disk with something else on it, says what that is, and touches nothing', async () => {

@@ -1,13 +1,13 @@
 /** The book's image on a PC, from its firmware on, with the kernel that Debian ships: the slowest thing that a lab does. */
+
 import assert from 'node:assert/strict';
-import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import { ensureImage } from '../software/os-image/build.ts';
 import { machinePaths } from './paths.ts';
 import { installImage, type Login, refusalOf, start, stickFor } from './testing/real-image.ts';
-import { closedLab, noLab, planOf } from './testing/support.ts';
+import { noLab, planOf, testLab } from './testing/support.ts';
 
 /** Emulated, and beside the other tests of the lab, it takes 5 to 15 minutes. */
 const LIMIT_MS = 30 * 60_000;
@@ -33,10 +33,7 @@ describe("the book's image", { skip: noLab, timeout: 3_600_000 }, () => {
     test(`is installed from the stick and started by ${firmware}, and answers under the host key it was given`, {
       timeout: LIMIT_MS,
     }, async t => {
-      const folder = await mkdtemp(join(tmpdir(), `kfs-firmware-${firmware}-`));
-      t.after(() => rm(folder, { recursive: true, force: true }));
-      const lab = closedLab(join(folder, 'lab'));
-      t.after(() => lab.down({ erase: true }));
+      const { folder, lab } = testLab(t);
       const plan = await planOf(folder, 1, 'qemu');
       // One of them is a machine as they stand on shelves: a second card that leads nowhere, a clock that is off by
       // a time zone, and a disk that the plan calls by the name that never changes.
@@ -64,10 +61,7 @@ test('a disk with sectors of 4096 bytes is refused before anything is cleared', 
   skip: noLab,
   timeout: LIMIT_MS,
 }, async t => {
-  const folder = await mkdtemp(join(tmpdir(), 'kfs-sectors-'));
-  t.after(() => rm(folder, { recursive: true, force: true }));
-  const lab = closedLab(join(folder, 'lab'));
-  t.after(() => lab.down({ erase: true }));
+  const { folder, lab } = testLab(t);
   const plan = await planOf(folder, 1, 'qemu');
   await lab.up({ plan, settings: { backend: 'qemu', memory: 2048, disk: 8, data: 1, sectors: 4096 } });
   const said = await refusalOf(lab, 'n1', await stickFor(plan.machines[0]!, folder));

@@ -1,30 +1,23 @@
 /** A port on loopback that leads to a server in a lab whose machine stays off. */
+
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
 import { type AddressInfo, connect, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { forward, LOOPBACK } from './forwards.ts';
 import { LabServer } from './servers.ts';
-import { closedLab, noLab, planOf } from './testing/support.ts';
+import { noLab, planOf, testLab } from './testing/support.ts';
 
 const ECHO = "net.createServer({ allowHalfOpen: true }, s => s.on('error', () => {}).pipe(s)).listen(7000)";
 
 test('a forward avoids a port in use, ends with its lab, and comes back at the same port', {
   skip: noLab,
 }, async t => {
-  const folder = await mkdtemp(join(tmpdir(), 'kfs-forwards-test-'));
-  const lab = closedLab(join(folder, 'lab'));
+  const { folder, lab } = testLab(t);
   const other = createServer().listen(0, LOOPBACK);
   await once(other, 'listening');
-  t.after(async () => {
-    other.close();
-    await lab.down({ erase: true });
-    await rm(folder, { recursive: true, force: true });
-  });
+  t.after(() => other.close());
   const plan = await planOf(folder, 1, 'uml');
   const target = { address: plan.network.workstation, port: 7000 };
   const wanted = { ...target, outside: (other.address() as AddressInfo).port };

@@ -1,14 +1,13 @@
 /** What a machine without firmware boots: its installer while its disk is empty, then the disk's own entries. */
+
 import assert from 'node:assert/strict';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
-import { after, before, describe, test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { describe, test } from 'node:test';
+import { eventually } from '../base/testing/eventually.ts';
 import { ensureBuilder } from '../software/builder/builder.ts';
 import { ensureTestImage } from './image/test-image.ts';
-import type { Lab } from './lab.ts';
-import { closedLab, noLab, planOf, sshTo, switchOn } from './testing/support.ts';
+import { noLab, planOf, SMALL, switchOn, testLab } from './testing/support.ts';
 
 /** The smallest installer: writes something to the disk, then restarts. */
 const INSTALLER = `
@@ -26,28 +25,15 @@ int main(void) {
 `;
 
 describe('a machine without firmware', { skip: noLab, timeout: 3_600_000 }, () => {
-  let folder: string;
-  let lab: Lab;
-  let image: string;
-  const settings = { memory: 512, disk: 2, data: 1 };
-
-  before(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'kfs-install-test-'));
-    image = await ensureTestImage();
-    lab = closedLab(join(folder, 'lab'));
-  });
-  after(async () => {
-    await lab?.down({ erase: true });
-    await rm(folder, { recursive: true, force: true });
-  });
+  const { folder, lab, ssh } = testLab();
 
   test('boots an installed disk by the entry and the initrd that are on it', async () => {
-    const clone = relative(folder, join(image, 'disk.img'));
+    const clone = relative(folder, join(await ensureTestImage(), 'disk.img'));
     await writeFile(join(folder, 'boot.json'), JSON.stringify({ clone }));
-    await lab.up({ plan: await planOf(folder, 1), settings: { ...settings, image: folder } });
+    await lab.up({ plan: await planOf(folder, 1), settings: { ...SMALL, image: folder } });
     await switchOn(lab, 'n1');
-    assert.match(await sshTo(lab, image, 'n1', 'cat /proc/cmdline'), /root=LABEL=root rw console=ttyS0/);
-    assert.equal(await sshTo(lab, image, 'n1', 'findmnt -no SOURCE /'), '/dev/ubda3');
+    assert.match(await ssh('n1', 'cat /proc/cmdline'), /root=LABEL=root rw console=ttyS0/);
+    assert.equal(await ssh('n1', 'findmnt -no SOURCE /'), '/dev/ubda3');
     const status = await lab.status();
     assert.equal(status.up && status.machines[0]!.from, 'disk');
     await lab.down({ erase: true });
@@ -63,17 +49,17 @@ describe('a machine without firmware', { skip: noLab, timeout: 3_600_000 }, () =
       join(folder, 'boot.json'),
       JSON.stringify({ install: { initrd: 'initrd', args: 'rdinit=/init' } }),
     );
-    await lab.up({ plan: await planOf(folder, 1), settings: { ...settings, image: folder } });
+    await lab.up({ plan: await planOf(folder, 1), settings: { ...SMALL, image: folder } });
     await lab.power('n1', 'on');
-    for (;;) {
-      const status = await lab.status();
-      const ended = status.up ? status.machines[0]!.ended : 'the lab is down';
-      if (ended) {
-        assert.match(ended, /disk0\.img .* no EFI system partition/);
-        break;
-      }
-      await sleep(100);
-    }
+    const ended = await eventually(
+      async () => {
+        const status = await lab.status();
+        return status.up ? status.machines[0]!.ended : 'the lab is down';
+      },
+      3_600_000,
+      100,
+    );
+    assert.match(ended, /disk0\.img .* no EFI system partition/);
     await assert.rejects(lab.power('n1', 'on'), { code: 'lab-failed', next: /kfs lab wipe n1/ });
     await lab.wipe('n1');
     await lab.power('n1', 'on');

@@ -1,19 +1,16 @@
 /** A machine joins a lab that is up, and is then cut off from it in ways that are not a power cut. */
+
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
-import type { Lab } from './lab.ts';
-import { machinePaths } from './paths.ts';
-import { withOneMachine } from './testing/one-machine.ts';
-import { noLab, planOf, sshTo, switchOn } from './testing/support.ts';
+import { before, describe, test } from 'node:test';
+import type { LabStatus } from './lab.ts';
+import { logged, noLab, planOf, switchOn, testLab } from './testing/support.ts';
+
+const powers = ({ machines }: LabStatus) => machines.map(({ name, power }) => `${name} ${power}`);
 
 describe('a lab that grows', { skip: noLab, timeout: 1_200_000 }, () => {
-  let folder: string;
-  let lab: Lab;
-  let image: string;
-  const ssh = (name: string, command: string) => sshTo(lab, image, name, command);
+  const { folder, lab, ssh, boot } = testLab();
   const reaches = (patience: number) =>
     ssh(
       'n1',
@@ -21,19 +18,14 @@ describe('a lab that grows', { skip: noLab, timeout: 1_200_000 }, () => {
     );
   const booted = () => ssh('n1', 'cat /proc/sys/kernel/random/boot_id');
 
-  withOneMachine('joining', made => {
-    ({ folder, lab, image } = made);
-  });
+  before(() => boot());
 
   test('a machine that the plan has now joins, and the others go on', async () => {
     const before = await booted();
     const { machines: known, ...plan } = await planOf(folder, 1);
     const second = { ...known[0]!, name: 'n2', mac: '52:54:00:77:00:12', address: '10.77.0.12' };
     const status = await lab.up({ plan: { ...plan, machines: [...known, second] } });
-    assert.deepEqual(
-      status.machines.map(({ name, power }) => `${name} ${power}`),
-      ['n1 on', 'n2 off'],
-    );
+    assert.deepEqual(powers(status), ['n1 on', 'n2 off']);
     await switchOn(lab, 'n2');
     assert.equal(await booted(), before);
     assert.match(await ssh('n1', 'getent hosts n2'), /^10\.77\.0\.12 /, 'the router knows its name');
@@ -44,10 +36,7 @@ describe('a lab that grows', { skip: noLab, timeout: 1_200_000 }, () => {
     const plan = await planOf(folder, 1);
     const { settings } = await lab.spec();
     const status = await lab.up({ plan, keepOthers: true });
-    assert.deepEqual(
-      status.machines.map(({ name, power }) => `${name} ${power}`),
-      ['n1 on', 'n2 on'],
-    );
+    assert.deepEqual(powers(status), ['n1 on', 'n2 on']);
     assert.deepEqual((await lab.spec()).settings, settings);
   });
 
@@ -89,10 +78,7 @@ describe('a lab that grows', { skip: noLab, timeout: 1_200_000 }, () => {
     const grown = { ...plan, machines: [...plan.machines, pc] };
     await lab.up({ plan: grown, settings: { firmware: 'uefi' } });
     await lab.power('n3', 'on');
-    const screen = () => readFile(machinePaths(lab.paths, 'n3').log, 'utf8');
-    const uefi = /BdsDxe/;
-    for (const end = Date.now() + 180_000; Date.now() < end && !uefi.test(await screen()); ) await sleep(500);
-    assert.match(await screen(), uefi);
+    await logged(lab, 'n3', /BdsDxe/);
     await lab.power('n3', 'cut');
     await assert.rejects(lab.up({ plan: grown, settings: { firmware: 'bios' } }), /settings changed/);
     assert.equal(await booted(), before);

@@ -1,22 +1,31 @@
 /** The lab for real: machines are switched on, cut, saved. On a cold cache the first test builds kernel and image. */
+
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { createConnection } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
-import { after, before, describe, test } from 'node:test';
+import { before, describe, test } from 'node:test';
+import { eventually } from '../base/testing/eventually.ts';
 import { attach, LEAVE_KEY } from './attach.ts';
 import { ensureTestImage } from './image/test-image.ts';
-import type { Lab } from './lab.ts';
 import { keeperPid } from './launch.ts';
 import { numbersIn, textOf } from './machine/proc.ts';
 import { machinePaths } from './paths.ts';
 import type { LabPlan } from './spec.ts';
 import { insideLabArgv } from './ssh.ts';
-import { BOOT_LIMIT_MS, closedLab, noLab, planOf, sshTo, switchOn } from './testing/support.ts';
+import {
+  BOOT_LIMIT_MS,
+  closedLab,
+  inside,
+  noLab,
+  planOf,
+  SMALL,
+  switchOn,
+  testLab,
+} from './testing/support.ts';
 
 /** What the host shows of its own network. */
 const hostNetwork = (): string =>
@@ -78,18 +87,12 @@ const PAGES_AT_ONCE = `
   }
 `;
 
-describe('a lab', {
-  skip: noLab,
-  timeout: 3_600_000,
-}, () => {
-  let folder: string;
-  let lab: Lab;
+describe('a lab', { skip: noLab, timeout: 3_600_000 }, () => {
+  const { folder, lab, ssh, boot } = testLab();
   let plan: LabPlan;
-  let image: string;
   let network: string;
 
-  const ssh = (name: string, command: string, where = lab) => sshTo(where, image, name, command);
-  const on = (name: string, where = lab) => switchOn(where, name);
+  const on = (name: string) => switchOn(lab, name);
 
   const machine = async (name: string) => {
     const status = await lab.status();
@@ -97,18 +100,9 @@ describe('a lab', {
   };
 
   before(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'kfs-lab-test-'));
-    image = await ensureTestImage();
-    lab = closedLab(join(folder, 'lab'));
     plan = await planOf(folder, 1);
     network = hostNetwork();
-    await lab.up({ plan, settings: { image, memory: 512, disk: 2, data: 1 } });
-    await on('n1');
-  });
-
-  after(async () => {
-    await lab?.down({ erase: true });
-    await rm(folder, { recursive: true, force: true });
+    await boot();
   });
 
   test('a machine has the address, name, router and name server of the plan', async () => {
@@ -158,8 +152,7 @@ describe('a lab', {
       socket.on('message', reply => { process.stdout.write(String(reply.readUInt32BE(40) - 2208988800)); socket.close(); });
       socket.send(packet, 123, '10.77.0.1');
       setTimeout(() => process.exit(1), 5000).unref();`;
-    const argv = insideLabArgv(await lab.insidePid(), [process.execPath, '-e', client]);
-    const told = Number(execFileSync(argv[0]!, argv.slice(1), { encoding: 'utf8' }));
+    const told = Number(await inside(lab, [process.execPath, '-e', client]));
     assert.ok(Math.abs(told - Date.now() / 1000) < 5, String(told));
   });
 
@@ -210,7 +203,7 @@ describe('a lab', {
   test('a restart from inside is a restart', async () => {
     const before = await ssh('n1', 'cat /proc/sys/kernel/random/boot_id');
     await ssh('n1', 'systemctl reboot').catch(() => {});
-    while ((await machine('n1'))!.starts < 2) await new Promise(resolve => setTimeout(resolve, 50));
+    await eventually(async () => (await machine('n1'))!.starts >= 2, BOOT_LIMIT_MS);
     await lab.waitForSsh('n1', BOOT_LIMIT_MS);
     assert.notEqual(await ssh('n1', 'cat /proc/sys/kernel/random/boot_id'), before);
   });
@@ -260,37 +253,23 @@ describe('a lab', {
     assert.equal(await ssh('n1', 'cat /root/c'), 'saved');
   });
 
-  test('two machines in one lab have each its own lease, and reach one another', async () => {
-    const pair = closedLab(join(folder, 'pair'));
-    await mkdir(join(folder, 'two'));
-    try {
-      const two = await planOf(join(folder, 'two'), 2);
-      await pair.up({ plan: two, settings: { image, memory: 512, disk: 2, data: 1 } });
-      await Promise.all(['n1', 'n2'].map(name => on(name, pair)));
-      assert.match(
-        await ssh('n2', 'hostname; ip -br -4 address show vec0', pair),
-        /^n2\n.* 10\.77\.0\.12\/24/,
-      );
-      const greeting = 'timeout 10 bash -c "head -c 4 </dev/tcp/n2/22"';
-      assert.equal(await ssh('n1', greeting, pair), 'SSH-');
-    } finally {
-      await pair.down({ erase: true });
-    }
+  test('two machines in one lab have each its own lease, and reach one another', async t => {
+    const pair = testLab(t);
+    await pair.boot(2);
+    assert.match(await pair.ssh('n2', 'hostname; ip -br -4 address show vec0'), /^n2\n.* 10\.77\.0\.12\/24/);
+    assert.equal(await pair.ssh('n1', 'timeout 10 bash -c "head -c 4 </dev/tcp/n2/22"'), 'SSH-');
   });
 
-  test('a second lab from another folder has the same addresses and does not meet the first', async () => {
-    const other = closedLab(join(folder, 'other'));
+  test('a second lab from another folder has the same addresses and does not meet the first', async t => {
+    const other = testLab(t);
     const twin = await planOf(folder, 1);
     twin.machines[0]!.name = 'twin';
-    try {
-      await other.up({ plan: twin, settings: { image, memory: 512, disk: 2, data: 1 } });
-      await on('twin', other);
-      assert.equal(await ssh('twin', 'hostname', other), 'twin');
-      assert.equal(await ssh('n1', 'hostname'), 'n1');
-    } finally {
-      await other.down({ erase: true });
-    }
-    assert.deepEqual(processes(other.paths.root), []);
+    await other.lab.up({ plan: twin, settings: { image: await ensureTestImage(), ...SMALL } });
+    await switchOn(other.lab, 'twin');
+    assert.equal(await other.ssh('twin', 'hostname'), 'twin');
+    assert.equal(await ssh('n1', 'hostname'), 'n1');
+    await other.lab.down({ erase: true });
+    assert.deepEqual(processes(other.lab.paths.root), []);
     assert.equal(await ssh('n1', 'hostname'), 'n1');
   });
 
@@ -304,10 +283,7 @@ describe('a lab', {
     await lab.power('n1', 'on');
     assert.notDeepEqual(processes(lab.paths.run), []);
     process.kill(Number(await keeperPid(lab.paths)), 'SIGKILL');
-    const limit = Date.now() + 10_000;
-    while (processes(lab.paths.run).length > 0 && Date.now() < limit)
-      await new Promise(r => setTimeout(r, 50));
-    assert.deepEqual(processes(lab.paths.run), []);
+    await eventually(() => processes(lab.paths.run).length === 0, 10_000);
     assert.deepEqual(await lab.status(), { up: false });
     await lab.up({ plan });
     assert.equal((await machine('n1'))!.power, 'off');
@@ -315,12 +291,9 @@ describe('a lab', {
 
   test('whoever removes the folder of a lab that is up has ended the lab', async () => {
     const removed = closedLab(join(folder, 'removed', 'lab'));
-    await removed.up({ plan: await planOf(folder, 1), settings: { image, memory: 512, disk: 2, data: 1 } });
+    await removed.up({ plan, settings: { image: await ensureTestImage(), ...SMALL } });
     await rm(join(folder, 'removed'), { recursive: true });
-    const limit = Date.now() + 30_000;
-    while (processes(removed.paths.run).length > 0 && Date.now() < limit)
-      await new Promise(resolve => setTimeout(resolve, 200));
-    assert.deepEqual(processes(removed.paths.run), []);
+    await eventually(() => processes(removed.paths.run).length === 0, 30_000, 200);
     assert.equal(existsSync(removed.paths.run), false);
   });
 

@@ -1,15 +1,14 @@
 import assert from 'node:assert/strict';
-import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../base/testing/temp-folder.ts';
 import { diskBytes } from './disks.ts';
 import { MODELS, modelOf } from './models.ts';
 import { backendOf, checkPlan, DEFAULTS, firmwareOf, proposePlan, readPlan } from './spec.ts';
 
-test('the lab knows each model by its disk, also among fast machines', async () => {
-  using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-models-'));
-  const file = join(folder.path, 'cluster.yaml');
+test('the lab knows each model by its disk, also among fast machines', async t => {
+  const file = join(tempFolder(t), 'cluster.yaml');
   writeFileSync(file, proposePlan(4, 'uml', 'ssh_config', Object.values(MODELS)));
   const plan = await readPlan(file);
   checkPlan(plan, 'uml');

@@ -3,22 +3,15 @@
  * The network is before the disk in its boot order, so that only the workstation's silence keeps it from a second
  * installation.
  */
+
 import assert from 'node:assert/strict';
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
 import { describe, type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { promisify } from 'node:util';
-import type { Lab } from './lab.ts';
+import { until } from '../base/until.ts';
 import { isBlank } from './machine/boot.ts';
 import { machinePaths } from './paths.ts';
-import { end, loginConfig } from './testing/installation.ts';
-import { closedLab, noLab } from './testing/support.ts';
-
-const run = promisify(execFile);
-const KFS = resolve(import.meta.dirname, '..', 'kfs');
+import { installation } from './testing/installation.ts';
+import { noLab } from './testing/support.ts';
 
 /** Emulated, on a busy host. */
 const LIMIT_MS = 40 * 60_000;
@@ -36,8 +29,7 @@ describe('a bare PC on the network', { skip, timeout: 2 * LIMIT_MS }, () => {
     test(`is installed by ${firmware} when it is armed, once, and then starts from its disk, ${restarts} times`, {
       timeout: LIMIT_MS,
     }, async t => {
-      const { state, lab, kfs } = await barePcs(t, ['n1'], firmware, '--network-first');
-      const said = await serve(state, child => t.after(() => end(child)));
+      const { lab, kfs, status, login, said } = await barePcs(t, ['n1'], firmware, '--network-first');
 
       await lab.power('n1', 'on');
       await said(SILENCE);
@@ -51,7 +43,7 @@ describe('a bare PC on the network', { skip, timeout: 2 * LIMIT_MS }, () => {
       t.diagnostic(`power-on to the installer's question: ${Math.round((Date.now() - begun) / 1000)} s`);
       await lab.waitForSsh('n1', LIMIT_MS);
       t.diagnostic(`power-on to ssh: ${Math.round((Date.now() - begun) / 1000)} s`);
-      const id = await login(lab, state, 'n1', 'cat /etc/machine-id');
+      const id = await login('n1', 'cat /etc/machine-id');
 
       // Each time, the firmware asks the network first. The server says so once a minute at most.
       for (let restart = 1; restart <= restarts; restart++) {
@@ -59,8 +51,8 @@ describe('a bare PC on the network', { skip, timeout: 2 * LIMIT_MS }, () => {
         await Promise.all([said(SILENCE, 1 + restart), sleep(SAID_AGAIN_MS)]);
       }
       await lab.waitForSsh('n1', LIMIT_MS);
-      assert.equal(await login(lab, state, 'n1', 'cat /etc/machine-id'), id, 'it is the same installation');
-      const { requests } = JSON.parse(await kfs('--json', 'install', 'status'));
+      assert.equal(await login('n1', 'cat /etc/machine-id'), id, 'it is the same installation');
+      const { requests } = await status();
       assert.deepEqual(
         requests.map(({ outcome }: { outcome: string }) => outcome),
         ['handed out'],
@@ -70,17 +62,16 @@ describe('a bare PC on the network', { skip, timeout: 2 * LIMIT_MS }, () => {
 
   test('two that are switched on together each get their own system', { timeout: LIMIT_MS }, async t => {
     const names = ['n1', 'n2'];
-    const { state, lab, kfs } = await barePcs(t, names, 'bios');
-    await serve(state, child => t.after(() => end(child)));
+    const { lab, kfs, status, login } = await barePcs(t, names, 'bios');
     for (const name of names) await kfs('install', 'arm', name);
     const begun = Date.now();
     for (const name of names) await lab.power(name, 'on');
     for (const name of names) {
       await lab.waitForSsh(name, LIMIT_MS);
       t.diagnostic(`power-on to ssh, ${name}: ${Math.round((Date.now() - begun) / 1000)} s`);
-      assert.equal(await login(lab, state, name, 'hostname'), `${name}\n`);
+      assert.equal(await login(name, 'hostname'), name);
     }
-    const { requests } = JSON.parse(await kfs('--json', 'install', 'status'));
+    const { requests } = await status();
     const handed = requests.map((asked: { machine: string; outcome: string }) => [
       asked.machine,
       asked.outcome,
@@ -92,59 +83,20 @@ describe('a bare PC on the network', { skip, timeout: 2 * LIMIT_MS }, () => {
   });
 });
 
-/** Switched off, with empty disks, and their configs ready. */
+/** Switched off, with empty disks, and their configs ready. `said` waits until the server has said something, so many times. */
 async function barePcs(t: TestContext, names: string[], firmware: string, ...options: string[]) {
-  const state = await mkdtemp(join(tmpdir(), `kfs-pxe-${firmware}-`));
-  t.after(() => rm(state, { recursive: true, force: true }));
-  const lab = closedLab(join(state, 'lab'));
-  t.after(() => lab.down({ erase: true }));
-  const kfs = kfsIn(state);
+  const made = installation(t);
+  const { kfs } = made;
   await kfs('image', 'build');
   const pcs = ['--machines', String(names.length), '--backend', 'qemu', '--firmware', firmware, ...options];
   await kfs('lab', 'up', '--no-power', ...pcs, '--memory', '2048', '--disk', '8', '--data', '1');
-  await makeConfigs(state, names);
-  return { state, lab, kfs };
-}
-
-const kfsIn =
-  (state: string) =>
-  async (...words: string[]) =>
-    (await run(KFS, ['--state', state, ...words])).stdout;
-
-async function makeConfigs(state: string, names: string[]): Promise<void> {
-  const kfs = kfsIn(state);
-  await kfs('pki', 'init');
-  for (const name of names) {
-    await writeFile(join(state, `${name}.yaml`), loginConfig(state, name));
-    await kfs('image', 'config', join(state, `${name}.yaml`), join(state, 'os', `${name}.ign`));
-  }
-}
-
-/** Resolves with a function that waits until the server has said something, so many times. */
-async function serve(state: string, started: (child: ChildProcess) => void) {
-  const words = ['--state', state, 'install', 'serve', '--boot'];
-  const child = spawn(KFS, words, { stdio: ['ignore', 'pipe', 'inherit'] });
-  started(child);
-  let text = '';
-  child.stdout!.on('data', bytes => {
-    text += bytes;
-  });
+  await made.makeConfigs(names);
+  const server = await made.serve('--boot');
   const said = async (what: RegExp, times = 1) => {
-    const all = new RegExp(what, 'g');
-    for (const limit = Date.now() + LIMIT_MS; (text.match(all)?.length ?? 0) < times; await sleep(200))
-      if (child.exitCode !== null || Date.now() > limit)
-        throw new Error(`the server has said only:\n${text}`);
+    const hasSaid = () => [...server.said.matchAll(RegExp(what, 'g'))].length >= times;
+    await until(() => hasSaid() || server.exitCode !== null, { timeout: LIMIT_MS, pause: 200 });
+    assert.ok(hasSaid(), `the server has said only:\n${server.said}`);
   };
   await said(/waiting for armed machines/);
-  return said;
-}
-
-async function login(lab: Lab, state: string, name: string, command: string): Promise<string> {
-  const options = [`UserKnownHostsFile=${state}/ssh/known_hosts`, 'StrictHostKeyChecking=yes'];
-  const { stdout } = await run('ssh', [
-    ...['-F', lab.paths.sshConfig, '-i', join(state, 'ssh', 'id_ed25519'), '-l', 'core'],
-    ...options.flatMap(option => ['-o', option]),
-    ...[name, command],
-  ]);
-  return stdout;
+  return { ...made, said };
 }

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, readFile, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readFile, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, test } from 'node:test';
+import { beforeEach, type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { tempFolder } from '../base/testing/temp-folder.ts';
 import { takeLock } from '../software/builder/cache.ts';
 import { allocated, needLabSpace } from './disks.ts';
 import { Lab } from './lab.ts';
@@ -16,8 +16,8 @@ import { planOf } from './testing/support.ts';
 let folder: string;
 let paths: ReturnType<typeof labPaths>;
 
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'kfs-saves-'));
+beforeEach(async t => {
+  folder = tempFolder(t as TestContext);
   paths = labPaths(join(folder, 'lab'));
   await mkdir(join(paths.machines, 'n1'), { recursive: true });
   await writeFile(join(paths.machines, 'n1', 'disk0.img'), 'before');
@@ -25,7 +25,6 @@ beforeEach(async () => {
   await mkdir(join(folder, 'journal'));
   await writeFile(join(folder, 'journal', 'j'), 'before');
 });
-afterEach(() => rm(folder, { recursive: true, force: true }));
 
 test('what was saved comes back, disks and folders, and costs only what is in it', async () => {
   await save(paths, 'chapter-4', [join(folder, 'journal')]);
@@ -119,18 +118,14 @@ test('what was not there when the whole state was saved is gone after its restor
   assert.equal(await journalNow(), 'before');
 });
 
-test('a state folder that has been moved since is restored where it is now', async () => {
+test('a state folder that has been moved since is restored where it is now', async t => {
   await save(paths, 'whole', [join(folder, 'journal')], true);
-  const moved = `${folder}-moved`;
+  const moved = join(tempFolder(t), 'moved');
   await rename(folder, moved);
-  try {
-    await writeFile(join(moved, 'journal', 'j'), 'after');
-    await restore(labPaths(join(moved, 'lab')), 'whole', [], [join(moved, 'journal')]);
-    assert.equal(await readFile(join(moved, 'journal', 'j'), 'utf8'), 'before');
-    assert.equal(existsSync(folder), false);
-  } finally {
-    await rm(moved, { recursive: true, force: true });
-  }
+  await writeFile(join(moved, 'journal', 'j'), 'after');
+  await restore(labPaths(join(moved, 'lab')), 'whole', [], [join(moved, 'journal')]);
+  assert.equal(await readFile(join(moved, 'journal', 'j'), 'utf8'), 'before');
+  assert.equal(existsSync(folder), false);
 });
 
 test('what a killed save has left is removed by the next, and by erasing the lab', async () => {

@@ -1,21 +1,13 @@
 /** A server of the household in a lab whose machine stays off. */
+
 import assert from 'node:assert/strict';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { LabServer } from './servers.ts';
-import { insideLabArgv } from './ssh.ts';
-import { closedLab, noLab, planOf } from './testing/support.ts';
+import { inside, noLab, planOf, testLab } from './testing/support.ts';
 
 test('a server ends and starts with its lab, until it is switched off', { skip: noLab }, async t => {
-  const folder = await mkdtemp(join(tmpdir(), 'kfs-servers-test-'));
-  const lab = closedLab(join(folder, 'lab'));
-  t.after(async () => {
-    await lab.down({ erase: true });
-    await rm(folder, { recursive: true, force: true });
-  });
+  const { folder, lab } = testLab(t);
   const plan = await planOf(folder, 1, 'uml');
   const address = plan.network.workstation;
   const server = new LabServer(lab.paths, 'echo');
@@ -23,10 +15,7 @@ test('a server ends and starts with its lab, until it is switched off', { skip: 
     const program = `net.createServer(s => s.on('error', () => {}).end('${word}')).listen(7000) // ${folder}`;
     return { argv: [process.execPath, '-e', program], address, port: 7000 };
   };
-  const answer = async () => {
-    const [program, ...words] = insideLabArgv(await lab.insidePid(), ['nc.openbsd', '-d', address, '7000']);
-    return (await execa(program!, words, { reject: false })).stdout;
-  };
+  const answer = () => inside(lab, ['nc.openbsd', '-d', address, '7000'], { reject: false });
 
   await lab.up({ plan, settings: { disk: 2, data: 1 } });
   await server.switchOn(await lab.insidePid(), order('first'));

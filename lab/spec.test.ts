@@ -1,28 +1,12 @@
 import assert from 'node:assert/strict';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import {
-  backendOf,
-  checkPlan,
-  DEFAULTS,
-  deviceName,
-  type LabPlan,
-  proposePlan,
-  readPlan,
-  settled,
-} from './spec.ts';
+import { tempFolder } from '../base/testing/temp-folder.ts';
+import { backendOf, checkPlan, DEFAULTS, deviceName, proposePlan, readPlan, settled } from './spec.ts';
 
-async function read(text: string): Promise<LabPlan> {
-  const folder = await mkdtemp(join(tmpdir(), 'kfs-spec-'));
-  try {
-    await writeFile(join(folder, 'cluster.yaml'), text);
-    return await readPlan(join(folder, 'cluster.yaml'));
-  } finally {
-    await rm(folder, { recursive: true });
-  }
-}
+const file = join(tempFolder(), 'cluster.yaml');
+const read = (text: string) => writeFile(file, text).then(() => readPlan(file));
 
 test('a proposed plan is one that the lab can make, on either backend and for any number of machines', async () => {
   for (const backend of ['uml', 'qemu'] as const) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { loadComponents } from './component.ts';
@@ -47,14 +47,6 @@ async function make(folder: string, layout: string, text: string): Promise<strin
   return target;
 }
 
-interface Index {
-  manifests: { digest: string; annotations: Record<string, string> }[];
-}
-interface Manifest {
-  config: { digest: string };
-  layers: { digest: string }[];
-}
-
 test('an image is made of its files alone: the same bytes give the same image, others another', {
   skip,
 }, async t => {
@@ -73,21 +65,17 @@ test('a layout says what it is, and each part is named by its digest', { skip },
   const folder = testFolder(t);
   const layout = await make(folder, 'layout', '#!/bin/sh\n');
   const blob = (digest = '') => join(layout, 'blobs', 'sha256', digest.replace('sha256:', ''));
-  const read = <T>(file: string) => JSON.parse(readFileSync(file, 'utf8')) as T;
-  const { manifests } = read<Index>(join(layout, 'index.json'));
-  assert.deepEqual(
-    manifests.map(({ annotations }) => annotations),
-    [{ 'org.opencontainers.image.ref.name': '1.2.3' }],
-  );
-  const manifest = read<Manifest>(blob(manifests[0]?.digest));
-  const { config } = read<{ config: unknown }>(blob(manifest.config.digest));
+  const read = (file: string) => JSON.parse(readFileSync(file, 'utf8'));
+  const { manifests } = read(join(layout, 'index.json'));
+  assert.equal(manifests.length, 1);
+  assert.deepEqual(manifests[0].annotations, { 'org.opencontainers.image.ref.name': '1.2.3' });
+  const manifest = read(blob(manifests[0]?.digest));
+  const { config } = read(blob(manifest.config.digest));
   assert.deepEqual(config, { Entrypoint: ['/bin/sample', 'first'], User: '1:1' });
   for (const file of await filesBelow(join(layout, 'blobs', 'sha256'))) {
     assert.equal(await sha256(blob(file)), file);
     assert.equal(statSync(blob(file)).mode & 0o777, 0o644);
   }
-  const root = join(folder, 'root');
-  mkdirSync(root);
   const layer = blob(manifest.layers[0]?.digest);
   const list = execFileSync('tar', ['--list', '--utc', '--verbose', '--numeric-owner', '--file', layer], {
     encoding: 'utf8',

@@ -12,7 +12,7 @@ import {
 import { dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Built, buildAll } from './build-all.ts';
+import { buildAll } from './build-all.ts';
 import { takeLock } from './builder/cache.ts';
 import { fillMirror, indexMirror } from './mirror.ts';
 import { listMirror, mirrorSums, verifyMirror } from './mirror-contents.ts';
@@ -21,26 +21,24 @@ import { IMAGE_PATH, placeImage } from './os-image/place.ts';
 import { sha256 } from './sums.ts';
 import { testComponent } from './testing/component.ts';
 import { testFolder } from './testing/folder.ts';
-import { hostBuilder } from './testing/host-builder.ts';
+import { building } from './testing/host-builder.ts';
 import { testImage } from './testing/os-image.ts';
 
 const FOLDER = 'sample/1.2.3/amd64';
 
-interface Filled {
-  mirror: string;
-  built: Built[];
-  options: Parameters<typeof fillMirror>[2];
-}
-
-async function filled(t: TestContext): Promise<Filled> {
+async function filled(t: TestContext) {
   const folder = testFolder(t);
   const component = testComponent(folder);
-  const builder = async () => hostBuilder('echo "bytes of $NAME" > "$OUT/$NAME"');
-  const built = await buildAll([component], { builder, unpinned: true });
+  const built = await buildAll([component], { ...building(), unpinned: true });
   const mirror = join(folder, 'state', 'mirror');
   const options = { components: [component], images: [] };
   await fillMirror(mirror, built, options);
-  return { mirror, built, options };
+  const osImage = async (text: string) => {
+    const image = testImage(join(folder, `image of ${text}`), text);
+    await listDigests(image);
+    return image;
+  };
+  return { mirror, built, options, osImage };
 }
 
 test('a mirror is laid out by component, version and architecture, and holds no second copy', async t => {
@@ -76,7 +74,7 @@ test('a component that was built anew in the same version takes the place of the
   const { mirror, built, options } = await filled(t);
   const [{ component } = assert.fail()] = built;
   component.go = { programs: component.go?.programs ?? {}, stamps: { 'example.com/version': 'v1.2.3' } };
-  const builder = async () => hostBuilder('echo "new bytes of $NAME" > "$OUT/$NAME"');
+  const { builder } = building('echo "new bytes of $NAME" > "$OUT/$NAME"');
   await fillMirror(mirror, await buildAll([component], { builder, unpinned: true }), options);
   assert.deepEqual(await verifyMirror(mirror), []);
   assert.equal(readFileSync(join(mirror, FOLDER, 'one'), 'utf8'), 'new bytes of one\n');
@@ -140,12 +138,6 @@ test('a file that grew in the cache is not trusted for its name', async t => {
   ]);
 });
 
-async function osImage(folder: string, text: string): Promise<string> {
-  const image = testImage(join(folder, `image of ${text}`), text);
-  await listDigests(image);
-  return image;
-}
-
 const checked = (folder: string): string =>
   execFileSync('sha256sum', ['--check', '--strict', '--quiet', 'SHA256SUMS'], {
     cwd: folder,
@@ -153,10 +145,9 @@ const checked = (folder: string): string =>
   });
 
 test('the image of the machines is in the lists as soon as it is in the mirror, and another one in its place too', async t => {
-  const { mirror, built, options } = await filled(t);
-  const folder = dirname(dirname(mirror));
+  const { mirror, built, options, osImage } = await filled(t);
   for (const packages of ['yesterday', 'today']) {
-    await placeImage(await osImage(folder, packages), mirror);
+    await placeImage(await osImage(packages), mirror);
     assert.equal(checked(mirror), '');
     assert.equal(checked(join(mirror, IMAGE_PATH)), '');
     assert.ok((await mirrorSums(mirror))[`${IMAGE_PATH}/vmlinuz`], 'the image is listed');
@@ -167,20 +158,19 @@ test('the image of the machines is in the lists as soon as it is in the mirror, 
 });
 
 test('a folder of which the mirror has an old list, as its work ended before the new one, is put right by filling', async t => {
-  const { mirror, built, options } = await filled(t);
+  const { mirror, built, options, osImage } = await filled(t);
   const list = join(mirror, 'SHA256SUMS');
-  const folder = dirname(dirname(mirror));
-  await placeImage(await osImage(folder, 'yesterday'), mirror);
+  await placeImage(await osImage('yesterday'), mirror);
   const before = readFileSync(list, 'utf8');
-  await placeImage(await osImage(folder, 'today'), mirror);
+  await placeImage(await osImage('today'), mirror);
   writeFileSync(list, before);
   await fillMirror(mirror, built, options);
   assert.deepEqual(await verifyMirror(mirror), []);
 });
 
 test('filling makes no damaged file right that it has not itself put there', async t => {
-  const { mirror, built, options } = await filled(t);
-  await placeImage(await osImage(dirname(dirname(mirror)), 'today'), mirror);
+  const { mirror, built, options, osImage } = await filled(t);
+  await placeImage(await osImage('today'), mirror);
   appendFileSync(join(mirror, IMAGE_PATH, 'initrd'), 'x');
   await fillMirror(mirror, built, options);
   assert.deepEqual(await verifyMirror(mirror), [
@@ -189,8 +179,8 @@ test('filling makes no damaged file right that it has not itself put there', asy
 });
 
 test('the image is put into a mirror only while nobody fills it', async t => {
-  const { mirror, built, options } = await filled(t);
-  const image = await osImage(dirname(dirname(mirror)), 'today');
+  const { mirror, built, options, osImage } = await filled(t);
+  const image = await osImage('today');
   await Promise.all([fillMirror(mirror, built, options), placeImage(image, mirror)]);
   assert.deepEqual(await verifyMirror(mirror), []);
   const lock = await takeLock(join(mirror, '.lock'), 'the mirror');

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
 import { type MirrorServer, serveMirror } from './serve.ts';
 import { testFolder } from './testing/folder.ts';
@@ -22,15 +23,9 @@ async function served(t: TestContext): Promise<MirrorServer> {
 
 /** A request as it is, without a client that would tidy up the path. */
 function raw({ url }: MirrorServer, request: string): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const socket = connect(Number(new URL(url).port), '127.0.0.1');
-    let answer = '';
-    socket.on('data', bytes => {
-      answer += bytes;
-    });
-    socket.on('error', reject).on('close', () => resolve(answer));
-    socket.write(`${request} HTTP/1.1\r\nhost: mirror\r\nconnection: close\r\n\r\n`);
-  });
+  const socket = connect(Number(new URL(url).port), '127.0.0.1');
+  socket.write(`${request} HTTP/1.1\r\nhost: mirror\r\nconnection: close\r\n\r\n`);
+  return text(socket);
 }
 
 const ETCD = '/etcd/3.7.3/amd64/etcd';

@@ -10,14 +10,13 @@ import { inMirror } from './pinned.ts';
 import { formatSums, readSums, sumsOf } from './sums.ts';
 import { testComponent } from './testing/component.ts';
 import { testFolder } from './testing/folder.ts';
-import { hostBuilder } from './testing/host-builder.ts';
+import { building } from './testing/host-builder.ts';
 import { assertRight, verifyBuild } from './verify.ts';
 
 test('a program that was changed together with its list is not the pinned one', async t => {
   const folder = testFolder(t);
   const component = testComponent(folder);
-  const builder = async () => hostBuilder('echo "bytes of $NAME" > "$OUT/$NAME"');
-  const build = await buildComponent(component, { builder });
+  const build = await buildComponent(component, building());
   const [list, pins] = [join(build, 'SHA256SUMS'), join(folder, 'pins')];
   writeFileSync(pins, formatSums(inMirror(component, await readSums(list))));
   const right = { component: 'sample', wrong: [], unpinned: [] };

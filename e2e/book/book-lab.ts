@@ -1,11 +1,13 @@
 /** A book on a machine of the lab, in a state directory of its own: for suites that treat it badly and look after. */
-import { execFile, spawn, spawnSync } from 'node:child_process';
+
+import { execFile, spawn } from 'node:child_process';
 import { appendFileSync, closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { stateWithDisks } from '../../cluster/in-lab/state.ts';
 import { Lab } from '../../lab/lab.ts';
+import { probe } from '../../lab/probe.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { type Counts, failure, type Suite, type SuiteContext } from '../harness/suite.ts';
@@ -19,8 +21,9 @@ const MACHINE = 'n1';
 export const inLab =
   (run: Suite['run']): Suite['run'] =>
   async context => {
-    const lacks = labLacks();
-    return lacks ? failure(`didn't run: this host can't run a lab: ${lacks}`) : run(context);
+    const lacks = probe().filter(({ ok, needed }) => needed && !ok);
+    const why = lacks.map(({ what, why }) => `${what}: ${why}`).join('; ');
+    return why ? failure(`didn't run: this host can't run a lab: ${why}`) : run(context);
   };
 
 /** The same, with a lab of its own, of which nothing is left, unless it is to be kept. */
@@ -39,14 +42,6 @@ export const inBookLab = (
       else await lab.end();
     }
   });
-
-/** Why no lab can run here, or undefined. */
-function labLacks(): string | undefined {
-  const { stdout } = spawnSync(KFS, ['--json', 'lab', 'probe'], { encoding: 'utf8' });
-  const findings = JSON.parse(stdout) as { what: string; ok: boolean; needed: boolean; why: string }[];
-  const lacks = findings.filter(({ ok, needed }) => needed && !ok);
-  return lacks.length > 0 ? lacks.map(({ what, why }) => `${what}: ${why}`).join('; ') : undefined;
-}
 
 export interface Ended {
   status: number;
@@ -127,6 +122,11 @@ export class BookLab {
   /** What the reader's own kubectl prints; rejects when it fails. */
   async kubectl(...args: string[]): Promise<string> {
     return (await promisify(execFile)(join(this.paths.bin, 'kubectl'), args)).stdout;
+  }
+
+  /** What a command prints in a pod of the namespace `book`. */
+  inPod(pod: string, ...command: string[]): Promise<string> {
+    return this.kubectl('exec', pod, '--namespace=book', '--', ...command);
   }
 
   async powerOn(): Promise<void> {

@@ -1,8 +1,9 @@
 /** The first pages, run headless from an empty state: once to prove their checks, once more to change nothing. */
-import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
+
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseDocument } from 'yaml';
+import { setInPlan } from '../../cluster/plan/edit.ts';
 import type { Suite } from '../harness/suite.ts';
 import { runBook, succeeds, untilFailure } from './book-run.ts';
 
@@ -32,7 +33,5 @@ export const firstPagesSuite: Suite = {
 function keepPackets(state: string): void {
   const [file, config] = [join(state, 'cluster.yaml'), join(state, 'unreachable.config')];
   writeFileSync(config, 'ProxyCommand false\n');
-  const plan = parseDocument(readFileSync(file, 'utf8'));
-  plan.setIn(['ssh', 'config'], config);
-  writeFileSync(file, plan.toString());
+  setInPlan(file, ['ssh', 'config'], config);
 }

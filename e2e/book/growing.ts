@@ -28,13 +28,8 @@ export async function whileWriting(state: string, tell: Tell, grow: () => Promis
     .filter(Boolean)
     .map(line => JSON.parse(line) as Write);
   using journal = readJournal(statePaths(state));
-  const events = Array.from(journal.events(), ({ event }) => event);
-  tell(
-    pausesIn(
-      writes,
-      events.filter(({ at }) => at >= begun),
-    ),
-  );
+  const events = Array.from(journal.events(), ({ event }) => event).filter(({ at }) => at >= begun);
+  tell(pausesIn(writes, events));
   return sumOf(grown, oneTest(writes.length > 0 && !writes.some(({ lost }) => lost)));
 }
 

@@ -7,7 +7,7 @@ import type { Readable } from 'node:stream';
 import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { processorsIn } from '../../lab/machine/balance.ts';
-import { end } from '../../lab/testing/installation.ts';
+import { end } from '../../lab/testing/end.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { readCells } from '../../runner/run/cells/read-cells.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';

@@ -1,7 +1,7 @@
 /** A machine dies long after it has joined, and a blank one takes its name. */
-import { execFile } from 'node:child_process';
+
 import { join } from 'node:path';
-import { promisify } from 'node:util';
+import { execa } from 'execa';
 import { statePaths } from '../../runner/state.ts';
 import { type Counts, sumOf } from '../harness/suite.ts';
 import { succeeds, untilFailure } from './book-run.ts';
@@ -18,11 +18,7 @@ export const replace = (state: string, name: string, signal: AbortSignal, tell?:
 
 /** Deletes the token for new nodes, as the cluster does a day after the last one has joined. */
 async function expireToken(state: string): Promise<Counts> {
-  const tokens = [
-    'secrets',
-    '--namespace=kube-system',
-    '--field-selector=type=bootstrap.kubernetes.io/token',
-  ];
-  await promisify(execFile)(join(statePaths(state).bin, 'kubectl'), ['delete', ...tokens]);
+  const tokens = ['--namespace=kube-system', '--field-selector=type=bootstrap.kubernetes.io/token'];
+  await execa(join(statePaths(state).bin, 'kubectl'), ['delete', 'secrets', ...tokens]);
   return sumOf();
 }

@@ -1,14 +1,15 @@
 /** The book's own files and filters that keep a cluster safe, run with the real programs but without a machine. */
+
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { parse } from 'yaml';
-import { compileBook, stepById } from '../../runner/book/compile.ts';
+import { stepById } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
+import { book, onMachine } from '../living/machine.ts';
 
-const book = await compileBook(CHECKOUT);
 const PLAN = { KFS_POD_RANGE: '10.244.0.0/16', KFS_SERVICE_RANGE: '10.96.0.0/12', KFS_ROUTER: '10.77.0.1' };
 
 /** The command with which a step writes a file, changed to write it to `to`. */
@@ -19,15 +20,7 @@ function writes(id: string, name: string, to: string): string {
 }
 
 /** As root of namespaces that have no way out, with an empty /mnt. Everything in them ends with the script. */
-async function isolated(script: string): Promise<string[]> {
-  const namespaces = ['--map-root-user', '--net', '--mount', '--pid', '--fork', '--kill-child'];
-  const { stdout } = await execa(
-    'unshare',
-    [...namespaces, 'bash', '-ec', `mount -t tmpfs tmpfs /mnt\n${script}`],
-    { env: { ...PLAN, PATH: `${process.env.PATH}:/usr/sbin` }, timeout: 120_000 },
-  );
-  return stdout.split('\n');
-}
+const isolated = (script: string) => onMachine(`mount -t tmpfs tmpfs /mnt\n${script}`, PLAN);
 
 const CARD = `ip link add card type veth peer name switch
 ip link set switch up; ip link set card up; ip link set lo up

@@ -13,8 +13,7 @@ import {
   rootUrl,
 } from '../../cluster/in-lab/acme-servers.ts';
 import { builtFile } from '../../software/built-file.ts';
-import { CLUSTER, check, DOOR, DOOR_ENV, run, SITES } from './door.ts';
-import { onMachine } from './machine.ts';
+import { check, DOOR, run, SITES, withApi } from './door.ts';
 
 const ADDRESS = '10.0.0.20';
 
@@ -62,15 +61,14 @@ test('lego gets, renews, and revokes the certificate of both kinds of route, and
   const folder = tempFolder(t);
   const names = { folder: join(folder, 'knot'), address: ADDRESS, port: 53 };
   const env = {
-    ...DOOR_ENV,
     LEGO: dirname(await builtFile('lego')),
     SERVERS: folder,
     KNOT: (await prepareKnot(names, true)).argv.join(' '),
     PEBBLE: (await preparePebble(join(folder, 'pebble'), names)).argv.join(' '),
     CREDENTIALS: credentialsFor(names),
   };
-  const seen = await onMachine(
-    `${CLUSTER}${DOOR}${SITES}${SERVERS}
+  const seen = await withApi(
+    `${DOOR}${SITES}${SERVERS}
 (kfs() { true; }; ${run('acme-build')})
 ${run('acme-wrapper', 'acme-provider', 'acme-challenge', 'acme-by-hand', 'acme-image', 'acme-credentials')}${check('acme-credentials')}
 ${run('acme-cronjob')}${check('acme-cronjob')}${run('acme-door', 'acme-sites', 'acme-status')}${JOB}

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { setInPlan } from '../../cluster/plan/edit.ts';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { inBookLab } from '../book/book-lab.ts';
-import { joinWithRunner } from '../book/power-on.ts';
 import { CERTUTIL, CHROMIUM } from '../harness/packages.ts';
 import type { Suite } from '../harness/suite.ts';
 import { browserVerifies, credentialsStayHidden, failedRenewalAlertsOnce } from './public-certificates.ts';
@@ -135,10 +134,7 @@ async function conform(cluster: TestCluster): Promise<string[]> {
 }
 
 async function grow(cluster: TestCluster): Promise<string[]> {
-  await cluster.kfs('plan', 'add', '2');
-  await cluster.kfs('lab', 'up', '--closed', '--no-power');
-  const { failed } = await joinWithRunner(cluster.lab.state, ['n2', 'n3'], cluster.signal);
-  if (failed > 0) return ["the new machines haven't joined"];
+  await cluster.grow('2');
   await cluster.kfs('run', '--from', 'scale-nodes', '--to', 'scale-spread');
   await setUpBackups(cluster);
   await cluster.steps('run', ...UP_TO_THE_DRILLS);

@@ -1,11 +1,7 @@
-/**
- * For `onMachine`: the chapter "Your applications" with a real API server and Traefik. There is no kubelet, so these
- * scripts start the programs that the pods would run, with their arguments and their rights.
- */
 import { dirname } from 'node:path';
 import { CHECKOUT } from '../../runner/state.ts';
 import { builtFile } from '../../software/built-file.ts';
-import { checks, steps } from './machine.ts';
+import { checks, onMachine, steps } from './machine.ts';
 
 const PLAN = `
 name: home
@@ -21,7 +17,7 @@ applications:
     - { name: news, namespace: news }
 `;
 
-export const DOOR_ENV = {
+const DOOR_ENV = {
   ETCD: await builtFile('etcd'),
   BUSYBOX: await builtFile('busybox'),
   KUBERNETES: dirname(await builtFile('kubernetes', 'kubectl')),
@@ -33,7 +29,7 @@ export const DOOR_ENV = {
   PLAN,
 };
 
-export const CLUSTER = String.raw`
+const CLUSTER = String.raw`
 set -o pipefail
 exec 3>&1 >&2
 say() { "$@" >&3 2>&3 || true; }
@@ -98,3 +94,6 @@ ${run('apps-hello-image', 'apps-hello', 'apps-news-manifest', 'apps-news')}
 serve hello hello; serve news miniflux
 retry visit hello; retry visit news
 `;
+
+/** Runs a script once the API server of `CLUSTER` is ready. */
+export const withApi = (script: string, env = {}) => onMachine(CLUSTER + script, { ...DOOR_ENV, ...env });

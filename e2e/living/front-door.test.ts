@@ -1,19 +1,18 @@
 /** The steps of the chapter "Your applications" with a real API server, Helm, and Traefik. */
+
 import assert from 'node:assert/strict';
 import { dirname } from 'node:path';
 import { test } from 'node:test';
 import { builtFile } from '../../software/built-file.ts';
-import { CLUSTER, check, DOOR, DOOR_ENV, run, SITES } from './door.ts';
-import { onMachine } from './machine.ts';
+import { check, DOOR, run, SITES, withApi } from './door.ts';
 
 const ENV = {
-  ...DOOR_ENV,
   CONFORMANCE: dirname(await builtFile('gateway-conformance', 'conformance.test')),
 };
 
 test('the door serves both kinds of route with a verified certificate, and only for the sites of the plan', async () => {
-  const seen = await onMachine(
-    `${CLUSTER}${DOOR}${SITES}
+  const seen = await withApi(
+    `${DOOR}${SITES}
 say visit hello
 say visit news/index.html
 head -c 1M /dev/zero | say visit hello/cgi-bin/count --data-binary @-
@@ -49,8 +48,8 @@ kubectl delete namespace news --dry-run=server || say echo kept`,
 });
 
 test("a conformance test passes against the second Traefik, and only the tests' pods get another image", async () => {
-  const seen = await onMachine(
-    `${CLUSTER}${DOOR}
+  const seen = await withApi(
+    `${DOOR}
 kill -KILL $door
 mkdir one; cp "$CONFORMANCE/echo-basic" one; place gateway-conformance/1.7.0 "$PWD/one"
 stand_in registry-crane 'echo own-echo'
@@ -77,9 +76,8 @@ say kubectl auth can-i list secrets -n news --as=system:serviceaccount:gateway-c
 });
 
 test("Helm installs MetalLB's chart twice, and it names only images of the cluster's registry", async () => {
-  const seen = await onMachine(
-    `${CLUSTER}
-${run('apps-helm')}${check('apps-helm')}${run('apps-metallb', 'apps-metallb')}
+  const seen = await withApi(
+    `${run('apps-helm')}${check('apps-helm')}${run('apps-metallb', 'apps-metallb')}
 say kubectl get deploy,ds -A -o jsonpath='{range ..image}{@}{"\\n"}{end}'`,
     ENV,
   );

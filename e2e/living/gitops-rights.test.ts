@@ -1,8 +1,8 @@
 /** What Flux may change and delete, with a real API server. */
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CLUSTER, check, DOOR_ENV, run } from './door.ts';
-import { onMachine } from './machine.ts';
+import { check, run, withApi } from './door.ts';
 
 const OBJECTS = `---
 { apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: data },
@@ -17,9 +17,8 @@ ${['Retain', 'Delete']
   .join('\n')}`;
 
 test("Flux deletes no data, changes nothing of the book's, and loses a namespace that leaves the plan", async () => {
-  const seen = await onMachine(
-    `${CLUSTER}
-"$KUBERNETES/kube-controller-manager" --kubeconfig="$KUBECONFIG" --leader-elect=false --secure-port=0 \\
+  const seen =
+    await withApi(`"$KUBERNETES/kube-controller-manager" --kubeconfig="$KUBECONFIG" --leader-elect=false --secure-port=0 \\
   --controllers=clusterrole-aggregation > /dev/null 2>&1 &
 export KFS_GITOPS_NAMESPACES='feeds former'
 ${run('gitops-rights')}${check('gitops-rights')}
@@ -39,9 +38,7 @@ try delete namespace feeds
 try delete rolebinding flux
 try create configmap a --namespace=flux-system
 try create configmap a --namespace=former
-kubectl delete pvc data --namespace=feeds --wait=false`,
-    DOOR_ENV,
-  );
+kubectl delete pvc data --namespace=feeds --wait=false`);
   assert.deepEqual(seen, [
     ...Array(3).fill('deletes no data'),
     ...Array(3).fill('allowed'),

@@ -7,7 +7,6 @@ import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT, statePaths } from '../../runner/state.ts';
 import { inBookLab } from '../book/book-lab.ts';
 import { unexplained } from '../book/explained.ts';
-import { joinWithRunner } from '../book/power-on.ts';
 import { shortestWay } from '../book/shortest-way.ts';
 import { CERTUTIL, CHROMIUM } from '../harness/packages.ts';
 import type { Suite } from '../harness/suite.ts';
@@ -150,10 +149,7 @@ async function deploy(cluster: TestCluster): Promise<string[]> {
 
 async function grow(cluster: TestCluster): Promise<string[]> {
   const { lab, signal } = cluster;
-  await cluster.kfs('plan', 'add', '2');
-  await cluster.kfs('lab', 'up', '--closed', '--no-power');
-  if ((await joinWithRunner(lab.state, ['n2', 'n3'], signal)).failed > 0)
-    return ["the new machines haven't joined"];
+  await cluster.grow('2');
   return [
     ...(await cluster.whenWell('health')),
     ...(await unexplained(lab.state, signal)),

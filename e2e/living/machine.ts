@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { compileBook, stepById } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 
-const book = await compileBook(CHECKOUT);
+export const book = await compileBook(CHECKOUT);
 
 const MACHINE = `ip link set lo up
 for directory in /run /usr/local /var/lib; do mount -t tmpfs tmpfs "$directory"; done
@@ -22,18 +22,11 @@ export const steps = (...ids: string[]): string =>
 
 export const checks = (id: string): string => stepById(book, id).check?.text ?? '';
 
+const NAMESPACES = ['--map-root-user', '--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc'];
+
 /** Returns the lines that the script prints. `stand_in NAME TEXT` installs a program that exists only in a cluster. */
-export async function onMachine(script: string, env: Record<string, string>): Promise<string[]> {
-  const namespaces = [
-    '--map-root-user',
-    '--net',
-    '--mount',
-    '--pid',
-    '--fork',
-    '--kill-child',
-    '--mount-proc',
-  ];
-  const { stdout } = await execa('unshare', [...namespaces, 'bash', '-ec', `${MACHINE}\n${script}`], {
+export async function onMachine(script: string, env: Record<string, string> = {}): Promise<string[]> {
+  const { stdout } = await execa('unshare', [...NAMESPACES, 'bash', '-ec', `${MACHINE}\n${script}`], {
     env: { ...env, PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin' },
     extendEnv: false,
     stdin: 'ignore',

@@ -42,47 +42,35 @@ start() { kfs-pod-routes n1 127.0.0.1 10.244.0.0/16 >&2 & }
 routes() { await "ip route | grep 'via $1'"; ip route | awk '/via/ { print $1, $2, $3 }'; }
 status() { if said=$(sh -eu /run/etc/kfs/status.d/routes.sh); then echo "ok $said"; else echo "BAD $said"; fi; }`;
 
+const onNode = (script: string) => onMachine(`${MACHINE}\n${script}`, ENV);
+
 const TO_N2 = '10.244.1.0/24 via 10.0.0.12';
 
 describe('the pod routes', { concurrency: true }, () => {
   test('come back, whatever has removed them', async () => {
-    const seen = await onMachine(
-      `${MACHINE}
-start; routes
+    const seen = await onNode(`start; routes
 ip link set card down; ip link set card up; routes
 ip address flush dev card; ip address add 10.0.0.11/24 dev card; routes
-ip route delete 10.244.1.0/24; routes`,
-      ENV,
-    );
+ip route delete 10.244.1.0/24; routes`);
     assert.deepEqual(seen, Array(4).fill(TO_N2));
   });
 
   test("don't wait for a connection to an API server that hangs", async () => {
-    const seen = await onMachine(
-      `${MACHINE}\ntouch frozen; start; await 'test -e hangs'; rm frozen; routes`,
-      ENV,
-    );
+    const seen = await onNode(`touch frozen; start; await 'test -e hangs'; rm frozen; routes`);
     assert.deepEqual(seen, [TO_N2]);
   });
 
   test('stay while the API is silent, and then follow the nodes that came and went', async () => {
-    const seen = await onMachine(
-      `${MACHINE}
-ip route add 10.9.0.0/24 via 10.0.0.1
+    const seen = await onNode(`ip route add 10.9.0.0/24 via 10.0.0.1
 start; routes 10.0.0.12
 touch frozen; await 'test -e hangs'; rm hangs; await 'test -e hangs'; routes
-echo "$AFTER" > nodes; rm frozen; routes 10.0.0.13`,
-      ENV,
-    );
+echo "$AFTER" > nodes; rm frozen; routes 10.0.0.13`);
     const own = '10.9.0.0/24 via 10.0.0.1';
     assert.deepEqual(seen, [own, TO_N2, own, TO_N2, own, '10.244.2.0/24 via 10.0.0.13']);
   });
 
   test('fail their test in kfs-status if one is missing, or if nobody can tell', async () => {
-    const seen = await onMachine(
-      `${MACHINE}\nstatus; ip route add ${TO_N2}; status; touch frozen; status`,
-      ENV,
-    );
+    const seen = await onNode(`status; ip route add ${TO_N2}; status; touch frozen; status`);
     assert.deepEqual(seen, [
       `BAD the routes need: route replace ${TO_N2}`,
       "ok routes to other nodes' pods: 1",

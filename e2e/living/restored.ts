@@ -79,17 +79,12 @@ async function restoreEverything(cluster: TestCluster): Promise<string[]> {
   await cluster.kfs('plan', 'add', '2');
   await cluster.kfs('lab', 'up', '--closed', '--no-power');
   const report = await cluster.steps('restore', 'everything');
-  const quota = await cluster.lab.kubectl(
-    ...[
-      'exec',
-      'deployment/writer',
-      '--namespace=book',
-      '--',
-      'getfattr',
-      '-n',
-      'ceph.quota.max_bytes',
-      '/desk',
-    ],
+  const quota = await cluster.lab.inPod(
+    'deployment/writer',
+    'getfattr',
+    '-n',
+    'ceph.quota.max_bytes',
+    '/desk',
   );
   return [
     ...lacking(report, ...REPORT),

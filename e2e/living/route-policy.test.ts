@@ -1,13 +1,12 @@
 /** The admission policy for routes outside the sites' namespaces, with a real API server. */
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CLUSTER, check, DOOR_ENV, run } from './door.ts';
-import { onMachine } from './machine.ts';
+import { check, run, withApi } from './door.ts';
 
 test('only a new route for the door, in a namespace without a site, is refused, and the message has the fix', async () => {
-  const seen = await onMachine(
-    `${CLUSTER}
-${run('apps-gateway-kinds')}${check('apps-gateway-kinds')}${run('apps-door-rights', 'apps-gateway')}
+  const seen =
+    await withApi(`${run('apps-gateway-kinds')}${check('apps-gateway-kinds')}${run('apps-door-rights', 'apps-gateway')}
 kubectl create namespace other
 ingress() { kubectl create ingress "$@" --rule='a/=a:80'; }
 route() {
@@ -26,9 +25,7 @@ try ingress nginx -n other --class=nginx
 try ingress annotated -n other --annotation=kubernetes.io/ingress.class=nginx
 try route other own 'parentRefs: [{ name: front-door }]'
 try route other none ''
-try kubectl label ingress earlier -n other changed=yes`,
-    DOOR_ENV,
-  );
+try kubectl label ingress earlier -n other changed=yes`);
   const refusal =
     'the ingress controller serves only the sites of the plan. Add { name: NAME, namespace: other } to applications.sites, and run kfs run';
   assert.deepEqual(

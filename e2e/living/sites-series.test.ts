@@ -1,12 +1,10 @@
-/** The steps that switch the sites' certificate as the years pass, with a real API server and Traefik. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CLUSTER, check, DOOR, DOOR_ENV, run } from './door.ts';
-import { onMachine, steps } from './machine.ts';
+import { check, DOOR, run, withApi } from './door.ts';
+import { steps } from './machine.ts';
 
 test('the job gives Traefik a certificate with months left on any day, and the test reports a job that is overdue', async () => {
-  const seen = await onMachine(
-    `${CLUSTER}${DOOR}${steps('apps-certificate-status')}
+  const seen = await withApi(`${DOOR}${steps('apps-certificate-status')}
 place "kubernetes/$KFS_VERSION_KUBERNETES" "$KUBERNETES"
 stand_in registry-crane 'tar --extract --file=layer.tar --directory=/run/test bin/rotate; echo image'
 stand_in kubectl '[[ $* = *" wait "* ]] || exec "$KUBERNETES/kubectl" "$@"'
@@ -30,8 +28,6 @@ done
 status 680
 ${check('apps-certificate')}
 ${run('apps-certificate')}
-retry valid_on 0`,
-    DOOR_ENV,
-  );
+retry valid_on 0`);
   assert.deepEqual(seen, ['ok', 'BAD', 'ok']);
 });

@@ -1,15 +1,15 @@
 /** The book's trial of a new root on an emulated PC, with its real boot loaders and Debian's kernel. */
+
 import assert from 'node:assert/strict';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
+import { eventually } from '../../base/testing/eventually.ts';
 import type { Lab } from '../../lab/lab.ts';
 import { machinePaths } from '../../lab/paths.ts';
 import { installImage, type Login, loginArgv, start } from '../../lab/testing/real-image.ts';
-import { closedLab, noLab, planOf } from '../../lab/testing/support.ts';
+import { noLab, planOf, testLab } from '../../lab/testing/support.ts';
 import { compileBook, stepById } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { ensureImage } from '../../software/os-image/build.ts';
@@ -23,12 +23,8 @@ const SIZES = { memory: 2048, disk: 32, data: 1 };
 /** This machine has no cluster, so of the book's tests only these apply. */
 const FEWER_TESTS = 'sudo find /etc/kfs/status.d -type f ! -name units.sh ! -name disks.sh -delete';
 
-async function result(login: Login): Promise<string> {
-  for (; ; await sleep(5000)) {
-    const said = await login('sudo kfs-root result').catch(() => undefined);
-    if (said !== undefined) return said;
-  }
-}
+const result = (login: Login) =>
+  eventually(() => login('sudo kfs-root result').catch(() => ''), Infinity, 5000);
 
 /** A machine whose spare root is complete. User-mode Linux does this in a tenth of an emulated PC's time. */
 async function prepare(lab: Lab, folder: string): Promise<Login> {
@@ -57,9 +53,7 @@ for (const firmware of ['bios', 'secure-boot'] as const) {
     skip: noLab,
     timeout: 3_600_000,
   }, async t => {
-    const folder = await mkdtemp(join(tmpdir(), `kfs-spare-${firmware}-`));
-    const lab = closedLab(join(folder, 'lab'));
-    t.after(() => lab.down({ erase: true }).then(() => rm(folder, { recursive: true, force: true })));
+    const { folder, lab } = testLab(t);
     const login = await prepare(lab, folder);
     const rootNow = () => login('findmnt --noheadings --output PARTLABEL /');
     // Linux itself panics with this one, so only the boot loader can know of the try.

@@ -28,17 +28,15 @@ purge() { echo "$1" > free; kfs-trash serve >&2; left; }
 status() { sh -eu /run/etc/kfs/cluster.d/trash.sh 2>&1 && echo ok || echo BAD; }
 `;
 
+const inCluster = (script: string) => onMachine(`${MACHINE}\n${script}`);
+
 test('a deleted directory or image comes back, also if that is repeated', async () => {
-  const seen = await onMachine(
-    `${MACHINE}
-export VOL_DIR=/var/lib/shared/volumes/pvc-1_home_files
+  const seen = await inCluster(`export VOL_DIR=/var/lib/shared/volumes/pvc-1_home_files
 mkdir "$VOL_DIR"; echo monday > "$VOL_DIR/day"; touch "images/trash.$(ago 1).volume.a"
 mkdir toolbox; ln -s /bin/{mkdir,mv,date} toolbox
 for _ in 1 2; do PATH=$PWD/toolbox /bin/sh teardown; done; test ! -e "$VOL_DIR"; purge 50
 for name in volume.a volume.a pvc-1_home_files pvc-1_home_files; do kfs-trash restore "$name"; done
-cat "$VOL_DIR/day"; ls images; kfs-trash restore volume.b 2>&1 || echo refused`,
-    {},
-  );
+cat "$VOL_DIR/day"; ls images; kfs-trash restore volume.b 2>&1 || echo refused`);
   assert.deepEqual(seen, [
     'volume.a pvc-1_home_files',
     'monday',
@@ -49,13 +47,10 @@ cat "$VOL_DIR/day"; ls images; kfs-trash restore volume.b 2>&1 || echo refused`,
 });
 
 test('volumes go after seven days, and the oldest go early, but only as many as Ceph needs', async () => {
-  const seen = await onMachine(
-    `${MACHINE}
-touch images/{volume.live,trash.$(ago 169).volume.a,trash.$(ago 167).volume.b,trash.$(ago 2).volume.d,trash.$(ago 1).volume.e}
+  const seen =
+    await inCluster(`touch images/{volume.live,trash.$(ago 169).volume.a,trash.$(ago 167).volume.b,trash.$(ago 2).volume.d,trash.$(ago 1).volume.e}
 mkdir -p /var/lib/shared/volumes/{live,.trash/trash.$(ago 3).c/folder}
-purge 25; status; purge 22; purge 22; purge 0; ls images /var/lib/shared/volumes | xargs`,
-    {},
-  );
+purge 25; status; purge 22; purge 22; purge 0; ls images /var/lib/shared/volumes | xargs`);
   assert.deepEqual(seen, [
     ...['volume.b c volume.d volume.e', '12 MiB in 4 deleted volumes', 'ok'],
     ...['c volume.d volume.e', 'volume.e', ''],
@@ -64,13 +59,10 @@ purge 25; status; purge 22; purge 22; purge 0; ls images /var/lib/shared/volumes
 });
 
 test("a volume that can't be erased holds up no other, and fails the test; a half-erased one never comes back", async () => {
-  const seen = await onMachine(
-    `${MACHINE}
-echo mapped > "images/trash.$(ago 200).volume.a"; touch "images/trash.$(ago 170).volume.b"
+  const seen =
+    await inCluster(`echo mapped > "images/trash.$(ago 200).volume.a"; touch "images/trash.$(ago 170).volume.b"
 mkdir -p /var/lib/shared/volumes/.trash/trash.0.c/folder
-kfs-trash restore c 2>&1 || true; purge 50; status`,
-    {},
-  );
+kfs-trash restore c 2>&1 || true; purge 50; status`);
   assert.deepEqual(seen, [
     "c isn't in the trash",
     'volume.a',

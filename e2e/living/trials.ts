@@ -10,6 +10,7 @@ import { loadPlan } from '../../cluster/plan/load.ts';
 import { NONE, undecidedIn } from '../../cluster/plan/safeguards.ts';
 import type { BookLab, Ended } from '../book/book-lab.ts';
 import { untilFailure } from '../book/book-run.ts';
+import { joinWithRunner } from '../book/power-on.ts';
 import { holds } from '../book/trial.ts';
 import type { Counts, SuiteContext } from '../harness/suite.ts';
 import { differences, lookAt, putIn } from '../upgraded/mine.ts';
@@ -57,6 +58,18 @@ export class TestCluster {
   /** The same for one that may fail. */
   attempt(...words: string[]): Promise<Ended> {
     return this.lab.kfs(...words, '--record', join(this.#output, `record-${++this.#records}.json`));
+  }
+
+  /** Blank machines are added to the plan and the lab, and join. Rejects if they don't. */
+  async grow(...machines: string[]): Promise<void> {
+    const before = loadPlan(this.lab.paths.plan).machines.length;
+    await this.kfs('plan', 'add', ...machines);
+    await this.kfs('lab', 'up', '--closed', '--no-power');
+    const names = loadPlan(this.lab.paths.plan)
+      .machines.slice(before)
+      .map(({ name }) => name);
+    const { failed } = await joinWithRunner(this.lab.state, names, this.signal);
+    if (failed > 0) throw new Error("the new machines haven't joined");
   }
 
   /** What a program prints that the book has installed on the workstation. */

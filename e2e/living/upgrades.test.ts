@@ -30,7 +30,7 @@ list() { (cd "$1" && grep --recursive '' . | cut --characters=3- | sort); }
 kfs-root-copy "$PWD/old" "$PWD/new"`;
 
 test("the new root gets the machine's own files, and keeps the image's programs and lists", async () => {
-  const lines = await onMachine(`${ROOTS}\nlist new; cat users passwords; tail --lines=1 log`, {});
+  const lines = await onMachine(`${ROOTS}\nlist new; cat users passwords; tail --lines=1 log`);
   assert.deepEqual(lines, [
     ...['etc/group:new image', 'etc/ld.so.cache:new image', 'etc/motd:mine', 'etc/passwd:new image'],
     ...['etc/shadow:new image', 'etc/ssh/config:new image', 'home/core/a b:mine', 'usr/bin/less:new image'],
@@ -53,7 +53,7 @@ put new/usr/local/bin/etcd newer
 rm --recursive new/var/lib/ceph/osd/ceph-0
 kfs-root-copy "$PWD/new" "$PWD/old"
 cat old/usr/local/bin/etcd old/usr/bin/ssh; ls old/var/lib/ceph/osd`;
-  assert.deepEqual(await onMachine(script, {}), ['newer', 'old image']);
+  assert.deepEqual(await onMachine(script), ['newer', 'old image']);
 });
 
 test('a trial has an entry of its own for both boot loaders, until a root is kept', async () => {
@@ -71,7 +71,7 @@ kfs-boot && show`;
   const usual = (root: string) =>
     `root=PARTLABEL=${root} rw kfs.disk=7 console=tty0 console=${root === 'root' ? 'ttyS0' : 'ttyS1,115200'}`;
   const once = `${usual('root-b')} panic=10 rd.shell=0 rd.emergency=reboot systemd.crash_action=reboot kfs.trial=9`;
-  assert.deepEqual(await onMachine(script, {}), [
+  assert.deepEqual(await onMachine(script), [
     ...[
       'loader/entries/1-system.conf:linux /vmlinuz',
       `loader/entries/1-system.conf:options ${usual('root')}`,

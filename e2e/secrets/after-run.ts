@@ -1,5 +1,5 @@
 /** After a full run: no secret is in what the runner keeps, in what the machine logs, or was on a command line. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { StatePaths } from '../../runner/state.ts';
@@ -26,32 +26,27 @@ export const watchMachine = (paths: StatePaths): ArgvWatch => watchArguments(pat
 export async function searchSecrets(paths: StatePaths, watch: ArgvWatch, more: string[]): Promise<Counts> {
   const seen = await watch.end();
   const root = (script: string) => asRoot(paths.sshConfig, MACHINE, script);
-  const scratch = mkdtempSync(join(tmpdir(), 'kfs-secrets-'));
-  try {
-    const machine = secretsOfMachine(MACHINE, await root(FILES_WITH_SECRETS));
-    const secrets = [...secretsOfState(paths), ...machine, ...(await secretsOfCluster(paths))];
-    const search = new Search(secrets, scratch);
-    const places: Record<string, string> = {
-      ...{
-        'the journal and its transcripts': join(paths.journal, '..'),
-        'the spool of steps here': paths.jobs,
-      },
-      ...Object.fromEntries(more.map(file => [file, file])),
-      'command lines here': keep(scratch, 'here', seen.here),
-      'command lines on the machine': keep(scratch, 'machine', seen.machine),
-    };
-    for (const [name, script] of Object.entries(LOGS)) places[name] = keep(scratch, name, await root(script));
-    const blind = blindTo(search, secretsOfState(paths), paths);
-    const results = Object.entries(places).map(([name, path]) => report(name, search.in(path)));
-    process.stdout.write(
-      `${new Set(secrets.map(({ name }) => name)).size} files and Secrets were looked for\n`,
-    );
-    const failed = results.filter(clean => !clean).length + (blind.length > 0 ? 1 : 0);
-    for (const name of blind) process.stdout.write(`✘ the search does not even find ${name} where it lies\n`);
-    return { passed: results.length + 1 - failed, failed };
-  } finally {
-    rmSync(scratch, { recursive: true, force: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-secrets-'));
+  const scratch = folder.path;
+  const machine = secretsOfMachine(MACHINE, await root(FILES_WITH_SECRETS));
+  const secrets = [...secretsOfState(paths), ...machine, ...(await secretsOfCluster(paths))];
+  const search = new Search(secrets, scratch);
+  const places: Record<string, string> = {
+    'the journal and its transcripts': join(paths.journal, '..'),
+    'the spool of steps here': paths.jobs,
+    ...Object.fromEntries(more.map(file => [file, file])),
+    'command lines here': keep(scratch, 'here', seen.here),
+    'command lines on the machine': keep(scratch, 'machine', seen.machine),
+  };
+  for (const [name, script] of Object.entries(LOGS)) places[name] = keep(scratch, name, await root(script));
+  const blind = blindTo(search, secretsOfState(paths), paths);
+  const results = Object.entries(places).map(([name, path]) => report(name, search.in(path)));
+  process.stdout.write(
+    `${new Set(secrets.map(({ name }) => name)).size} files and Secrets were looked for\n`,
+  );
+  const failed = results.filter(clean => !clean).length + (blind.length > 0 ? 1 : 0);
+  for (const name of blind) process.stdout.write(`✘ the search does not even find ${name} where it lies\n`);
+  return { passed: results.length + 1 - failed, failed };
 }
 
 function keep(scratch: string, name: string, text: string): string {

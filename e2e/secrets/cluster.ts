@@ -1,7 +1,7 @@
 /** The data of the cluster's Secrets, as far as it is secret. */
-import { execFile } from 'node:child_process';
+
 import { join } from 'node:path';
-import { promisify } from 'node:util';
+import { execa } from 'execa';
 import type { StatePaths } from '../../runner/state.ts';
 import type { Secret } from './needles.ts';
 import { secretsOfPem } from './values.ts';
@@ -22,12 +22,7 @@ const UNGUESSED = /^[\x21-\x7e]{16,}$/;
 /** By the reader's own kubectl. Rejects when it fails. */
 export async function secretsOfCluster(paths: StatePaths): Promise<Secret[]> {
   const kubectl = join(paths.root, 'bin', 'kubectl');
-  const { stdout } = await promisify(execFile)(kubectl, [
-    'get',
-    'secrets',
-    '--all-namespaces',
-    '--output=json',
-  ]);
+  const { stdout } = await execa(kubectl, ['get', 'secrets', '--all-namespaces', '--output=json']);
   return secretsOfList(stdout);
 }
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { mkdtempDisposableSync, readFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { execaSync } from 'execa';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { EDITIONS, whyAbsent } from './edition.ts';
 
@@ -12,17 +12,17 @@ for text in old between new; do git -C full -c user.name=test -c user.email=test
 git clone --quiet --depth=1 "file://$PWD/full" shallow
 git -C full rev-parse HEAD~2`;
 
-test('a shallow clone is told a command that brings the edition, also to a clone of that clone', () => {
-  using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-edition-'));
-  const sh = (script: string) => execaSync('sh', ['-ec', script], { cwd: folder.path }).stdout;
+test('a shallow clone is told a command that brings the edition, also to a clone of that clone', t => {
+  const folder = tempFolder(t);
+  const sh = (script: string) => execaSync('sh', ['-ec', script], { cwd: folder }).stdout;
   const edition = { ...EDITIONS[0]!, commit: sh(HISTORY) };
-  const absentIn = (name: string) => whyAbsent(edition, join(folder.path, name));
+  const absentIn = (name: string) => whyAbsent(edition, join(folder, name));
   assert.equal(absentIn('full'), undefined);
   sh(
     `cd shallow; ${absentIn('shallow')!.split('Get it with: ')[1]}; git clone --quiet --no-local . ../reader`,
   );
   assert.deepEqual([absentIn('shallow'), absentIn('reader')], [undefined, undefined]);
-  assert.doesNotMatch(whyAbsent(EDITIONS[0]!, join(folder.path, 'full'))!, /--depth/);
+  assert.doesNotMatch(whyAbsent(EDITIONS[0]!, join(folder, 'full'))!, /--depth/);
 });
 
 test('the changelog has each tested edition with its commit, and the edition in package.json', () => {

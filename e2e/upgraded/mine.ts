@@ -8,19 +8,8 @@ const WORD = 'kept from the first edition';
 const PLACES: Record<string, (lab: BookLab) => Promise<string>> = {
   'a Secret': lab =>
     lab.kubectl('get', 'secret', 'mine', '--namespace=book', '--output=jsonpath={.data.word}'),
-  'a file in a volume': lab =>
-    lab.kubectl('exec', 'deployment/writer', '--namespace=book', '--', 'cat', '/desk/mine'),
-  'an entry in a database': lab =>
-    lab.kubectl(
-      'exec',
-      'ledger-0',
-      '--namespace=book',
-      '--',
-      '/etcdctl',
-      'get',
-      'mine',
-      '--print-value-only',
-    ),
+  'a file in a volume': lab => lab.inPod('deployment/writer', 'cat', '/desk/mine'),
+  'an entry in a database': lab => lab.inPod('ledger-0', '/etcdctl', 'get', 'mine', '--print-value-only'),
   'an image in the registry': lab => lab.root(`${REGISTRY}\ncrane digest localhost:5001/mine:1\n${CLOSED}`),
   'the machine': lab => lab.root('cat /etc/machine-id'),
   "etcd's cluster": lab =>
@@ -37,16 +26,8 @@ const CLOSED = 'systemctl stop registry-fill.service';
 
 export async function putIn(lab: BookLab): Promise<void> {
   await lab.kubectl('create', 'secret', 'generic', 'mine', '--namespace=book', `--from-literal=word=${WORD}`);
-  await lab.kubectl(
-    'exec',
-    'deployment/writer',
-    '--namespace=book',
-    '--',
-    'sh',
-    '-c',
-    `echo '${WORD}' > /desk/mine && sync`,
-  );
-  await lab.kubectl('exec', 'ledger-0', '--namespace=book', '--', '/etcdctl', 'put', 'mine', WORD);
+  await lab.inPod('deployment/writer', 'sh', '-c', `echo '${WORD}' > /desk/mine && sync`);
+  await lab.inPod('ledger-0', '/etcdctl', 'put', 'mine', WORD);
   await storeImage(lab, 'n1', 'mine:1');
 }
 

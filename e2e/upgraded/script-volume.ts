@@ -12,7 +12,7 @@ const FILES = [
 ];
 
 const inPod = async (lab: BookLab, script: string): Promise<string> =>
-  (await lab.kubectl('exec', 'deployment/single', '--namespace=book', '--', 'sh', '-c', script)).trim();
+  (await lab.inPod('deployment/single', 'sh', '-c', script)).trim();
 
 const machineOfPod = (lab: BookLab): Promise<string> => inPod(lab, 'echo "$MACHINE"');
 

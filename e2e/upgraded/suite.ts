@@ -6,7 +6,6 @@ import { setInPlan } from '../../cluster/plan/edit.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { inBookLab } from '../book/book-lab.ts';
-import { joinWithRunner } from '../book/power-on.ts';
 import { shortestWay } from '../book/shortest-way.ts';
 import { suiteOf } from '../harness/parts.ts';
 import { failure, type Part } from '../harness/suite.ts';
@@ -131,12 +130,7 @@ async function upgrade(cluster: TestCluster): Promise<string[]> {
 
 async function catchUp(before: number, after: number, cluster: TestCluster): Promise<string[]> {
   await cluster.kfs('run', 'one-machine/storage', '--fresh');
-  if (after > before) {
-    await cluster.kfs('plan', 'add', 'name=n2', 'name=n3,data=system');
-    await cluster.kfs('lab', 'up', '--closed', '--no-power');
-    const { failed } = await joinWithRunner(cluster.lab.state, MACHINES.slice(before), cluster.signal);
-    if (failed > 0) return ["the new machines haven't joined"];
-  }
+  if (after > before) await cluster.grow('name=n2', 'name=n3,data=system');
   if (after > 1) await cluster.kfs('run', '--from', 'scale-nodes', '--to', lastStep(after), '--fresh');
   return cluster.changes();
 }

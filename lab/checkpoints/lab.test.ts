@@ -1,39 +1,23 @@
 /** Machines that are saved while they run, and put back. */
+
 import assert from 'node:assert/strict';
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
-import { after, before, describe, test } from 'node:test';
-import { ensureTestImage } from '../image/test-image.ts';
-import type { Lab } from '../lab.ts';
-import { closedLab, noLab, planOf, sshTo, switchOn } from '../testing/support.ts';
+import { before, describe, test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
+import { noLab, switchOn, testLab } from '../testing/support.ts';
 import { CheckpointStore } from './states.ts';
 
 describe('a lab that is saved', { skip: noLab, timeout: 1_200_000 }, () => {
-  let folder: string;
-  let lab: Lab;
-  let image: string;
-  let states: CheckpointStore;
-  const journal = () => join(folder, 'state', 'journal');
+  const { folder, lab, ssh, boot } = testLab();
+  const states = new CheckpointStore(join(tempFolder(), 'saved'));
+  const journal = join(folder, 'journal');
   const parts = { copied: ['journal'], linked: [] };
-  const ssh = (name: string, command: string) => sshTo(lab, image, name, command);
 
-  before(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'kfs-saved-'));
-    image = await ensureTestImage();
-    states = new CheckpointStore(join(folder, 'saved'));
-    await mkdir(join(folder, 'state'));
-    lab = closedLab(join(folder, 'state', 'lab'));
-    await lab.up({ plan: await planOf(folder, 2), settings: { image, memory: 512, disk: 2, data: 1 } });
-    await Promise.all(['n1', 'n2'].map(name => switchOn(lab, name)));
-  });
-  after(async () => {
-    await lab?.down({ erase: true });
-    await rm(folder, { recursive: true, force: true });
-  });
+  before(() => boot(2));
 
   test('its machines go on meanwhile, and come back as they all were at that moment, with what was saved with them', async () => {
-    await writeFile(journal(), 'then');
+    await writeFile(journal, 'then');
     // Both write the time, as fast as they can, from before the moment until after it.
     const tick = 'while :; do date +%s%N > /root/tick; sync /root/tick; done';
     for (const name of ['n1', 'n2'])
@@ -41,15 +25,15 @@ describe('a lab that is saved', { skip: noLab, timeout: 1_200_000 }, () => {
     const booted = await ssh('n1', 'cat /proc/sys/kernel/random/boot_id');
     await lab.saveCheckpoint('moment', {}, parts, states);
     assert.equal(await ssh('n1', 'cat /proc/sys/kernel/random/boot_id'), booted, 'it has not been restarted');
-    await writeFile(journal(), 'now');
+    await writeFile(journal, 'now');
     for (const name of ['n1', 'n2']) await ssh(name, 'rm /root/file; sync');
     const settled: string[] = [];
     await lab.restoreCheckpoint('moment', [], states, async prepared => {
-      const twin = join(prepared, relative(dirname(lab.paths.root), journal()));
-      for (const file of [twin, journal()]) settled.push(await readFile(file, 'utf8'));
+      const twin = join(prepared, relative(dirname(lab.paths.root), journal));
+      for (const file of [twin, journal]) settled.push(await readFile(file, 'utf8'));
     });
     assert.deepEqual(settled, ['then', 'now'], 'it can be changed before anything is put in place');
-    assert.equal(await readFile(journal(), 'utf8'), 'then');
+    assert.equal(await readFile(journal, 'utf8'), 'then');
     await Promise.all(['n1', 'n2'].map(name => switchOn(lab, name)));
     const ticks: number[] = [];
     for (const name of ['n1', 'n2']) {

@@ -1,21 +1,11 @@
 import assert from 'node:assert/strict';
 import { hash, randomBytes } from 'node:crypto';
-import {
-  mkdir,
-  mkdtemp,
-  open,
-  readdir,
-  readFile,
-  rm,
-  stat,
-  symlink,
-  utimes,
-  writeFile,
-} from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { constants } from 'node:fs';
+import { mkdir, open, readdir, readFile, rm, stat, symlink, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, test } from 'node:test';
+import { beforeEach, type TestContext, test } from 'node:test';
 import { zstdCompressSync } from 'node:zlib';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { diskUse } from '../disks.ts';
 import { CheckpointStore, type RunningLab } from './states.ts';
 
@@ -23,10 +13,14 @@ const MIB = 2 ** 20;
 let folder: string;
 let root: string;
 let disk: string;
+let store: string;
+let states: CheckpointStore;
 
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'kfs-states-'));
+beforeEach(async t => {
+  folder = tempFolder(t as TestContext);
   root = join(folder, 'state');
+  store = join(folder, 'store');
+  states = new CheckpointStore(store);
   disk = join(root, 'machines', 'n1', 'disk0.img');
   await mkdir(join(root, 'machines', 'n1'), { recursive: true });
   await mkdir(join(root, 'mirror'));
@@ -36,16 +30,11 @@ beforeEach(async () => {
   await symlink('key', join(root, 'pki', 'current'));
   await writeAt(5 * MIB, Buffer.alloc(3 * MIB, 'a'), 2000 * MIB);
 });
-afterEach(() => rm(folder, { recursive: true, force: true }));
 
 async function writeAt(position: number, bytes: Buffer, size?: number): Promise<void> {
-  const handle = await open(disk, 'a+').then(async file => {
-    await file.close();
-    return open(disk, 'r+');
-  });
+  await using handle = await open(disk, constants.O_RDWR | constants.O_CREAT);
   if (size) await handle.truncate(size);
   await handle.write(bytes, 0, null, position);
-  await handle.close();
 }
 
 const names = async (states: CheckpointStore) => (await states.list()).map(({ name }) => name);
@@ -57,21 +46,17 @@ const running = (still: RunningLab['still'] = copy => copy()): RunningLab => ({
   still,
 });
 
+/** A lab that writes to its disk after the first reading, and before it's held still. */
+const writing = (position: number, text: string) =>
+  running(copy => writeAt(position, Buffer.from(text)).then(copy));
+
 test('a state comes back as it was: holes, modes, links and what was written while it was being copied', async () => {
-  const states = new CheckpointStore(join(folder, 'store'));
   await utimes(join(root, 'pki', 'key'), 1e9, 1e9);
-  await states.save(
-    'etcd',
-    {},
-    running(async copy => {
-      await writeAt(900 * MIB + 3, Buffer.from('late'));
-      await copy();
-    }),
-  );
+  await states.save('etcd', {}, writing(900 * MIB + 3, 'late'));
   await writeFile(disk, 'broken');
   const to = join(folder, 'back');
   assert.deepEqual(await states.copyTo('etcd', to), ['machines', 'pki', 'mirror']);
-  const back = await open(join(to, 'machines/n1/disk0.img'));
+  await using back = await open(join(to, 'machines/n1/disk0.img'));
   const { size, blocks } = await back.stat();
   assert.equal(size, 2000 * MIB);
   assert.ok(blocks * 512 < 8 * MIB, 'holes stay holes');
@@ -79,7 +64,6 @@ test('a state comes back as it was: holes, modes, links and what was written whi
     (await back.read(Buffer.alloc(length), 0, length, at)).buffer;
   assert.deepEqual(await read(3 * MIB + 2, 5 * MIB - 1), Buffer.from(`\0${'a'.repeat(3 * MIB)}\0`));
   assert.equal((await read(6, 900 * MIB + 2)).toString(), '\0late\0');
-  await back.close();
   assert.equal((await stat(join(to, 'pki/key'))).mode & 0o777, 0o600);
   assert.ok(Math.abs((await stat(join(to, 'pki/key'))).mtimeMs - 1e12) < 1, 'steps ask which file is newer');
   assert.equal(await readFile(join(to, 'pki/current'), 'utf8'), 'secret');
@@ -87,24 +71,14 @@ test('a state comes back as it was: holes, modes, links and what was written whi
 });
 
 test('a block in which one byte changes after the first reading is saved as it is afterwards', async () => {
-  const states = new CheckpointStore(join(folder, 'store'));
-  await states.save(
-    'etcd',
-    {},
-    running(async copy => {
-      await writeAt(6 * MIB + 7, Buffer.from('b'));
-      await copy();
-    }),
-  );
+  await states.save('etcd', {}, writing(6 * MIB + 7, 'b'));
   await states.copyTo('etcd', join(folder, 'back'));
-  const back = await open(join(folder, 'back/machines/n1/disk0.img'));
+  await using back = await open(join(folder, 'back/machines/n1/disk0.img'));
   const { buffer } = await back.read(Buffer.alloc(3), 0, 3, 6 * MIB + 6);
-  await back.close();
   assert.equal(buffer.toString(), 'aba');
 });
 
 test('states share what they have in common, and the oldest goes when all are too large', async () => {
-  const store = join(folder, 'store');
   const states = new CheckpointStore(store, 5 * MIB);
   const save = (name: string) => states.save(name, { name }, running());
   await writeAt(100 * MIB, randomBytes(MIB));
@@ -122,8 +96,6 @@ test('states share what they have in common, and the oldest goes when all are to
 });
 
 test('a save that fails leaves no state and none of its blocks; the one of that name before it stays', async () => {
-  const store = join(folder, 'store');
-  const states = new CheckpointStore(store);
   await states.save('etcd', {}, running());
   const before = await diskUse([store]);
   await writeAt(50 * MIB, randomBytes(65536));
@@ -137,13 +109,13 @@ test('a save that fails leaves no state and none of its blocks; the one of that 
 });
 
 test('a save ends before the disk is full, and says so', async () => {
-  const states = new CheckpointStore(join(folder, 'store'), 2 ** 40, Number.MAX_SAFE_INTEGER);
+  const states = new CheckpointStore(store, 2 ** 40, Number.MAX_SAFE_INTEGER);
   await assert.rejects(states.save('etcd', {}, running()), /is almost full/);
   assert.deepEqual(await names(states), []);
 });
 
 test('programs that a state shares with the folder that it is of count, once for all states', async () => {
-  const states = new CheckpointStore(join(folder, 'store'), 5 * MIB);
+  const states = new CheckpointStore(store, 5 * MIB);
   await writeFile(join(root, 'mirror', 'large'), randomBytes(3 * MIB));
   for (const name of ['one', 'two']) await states.save(name, {}, running());
   assert.deepEqual(await names(states), ['two', 'one']);
@@ -165,11 +137,10 @@ const DAMAGE: Record<string, (file: string) => Promise<void>> = {
   exchanged: file => writeFile(file, zstdCompressSync('public')),
   missing: file => rm(file),
 };
-const blockOfKey = () => join(folder, 'store', '.blocks', hash('sha256', 'secret'));
+const blockOfKey = () => join(store, '.blocks', hash('sha256', 'secret'));
 
 for (const [kind, damage] of Object.entries(DAMAGE)) {
   test(`the next save repairs a block that is ${kind}`, async () => {
-    const states = new CheckpointStore(join(folder, 'store'));
     await states.save('one', {}, running());
     await damage(blockOfKey());
     await states.save('two', {}, running());
@@ -180,7 +151,6 @@ for (const [kind, damage] of Object.entries(DAMAGE)) {
   });
 
   test(`a restore removes a block that is ${kind}, and only the checkpoints that need it`, async () => {
-    const states = new CheckpointStore(join(folder, 'store'));
     for (const name of ['one', 'two']) await states.save(name, {}, running());
     await states.save('without', {}, { ...running(), copied: [] });
     await damage(blockOfKey());
@@ -195,7 +165,6 @@ for (const [kind, damage] of Object.entries(DAMAGE)) {
 }
 
 test('a block of an older version is restored, and an intact one is not written again', async () => {
-  const states = new CheckpointStore(join(folder, 'store'));
   await states.save('one', {}, running());
   const { ino } = await stat(blockOfKey());
   await states.save('two', {}, running());
@@ -205,8 +174,6 @@ test('a block of an older version is restored, and an intact one is not written 
 });
 
 test('what a power failure has left of a checkpoint spoils no other', async () => {
-  const store = join(folder, 'store');
-  const states = new CheckpointStore(store);
   await states.save('one', {}, running());
   for (const file of ['about.json', 'state.json']) await writeFile(join(store, 'one', file), '');
   await mkdir(join(store, '.two.draft'));
@@ -217,7 +184,6 @@ test('what a power failure has left of a checkpoint spoils no other', async () =
 });
 
 test('a save that is interrupted holds no machine still, and the state of before stays', async () => {
-  const states = new CheckpointStore(join(folder, 'store'));
   await states.save('etcd', { from: 'before' }, running());
   const never = () => assert.fail('the machines were held still');
   const signal = AbortSignal.abort(new Error('interrupted'));

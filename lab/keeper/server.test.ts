@@ -1,39 +1,27 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { createConnection, type Server } from 'node:net';
-import { tmpdir } from 'node:os';
+import { createConnection } from 'node:net';
 import { join } from 'node:path';
-import { afterEach, beforeEach, test } from 'node:test';
+import { text } from 'node:stream/consumers';
+import { after, test } from 'node:test';
 import { KfsError } from '../../base/errors.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { ask } from './protocol.ts';
 import { requestServer } from './server.ts';
 
-let folder: string;
-let socket: string;
-let server: Server;
-
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'kfs-keeper-'));
-  socket = join(folder, 'keeper.sock');
-  server = requestServer(async request => {
-    if (request.type === 'status') return { ok: true };
-    throw new KfsError('refused', 'not now', { next: 'later' });
-  });
-  await once(server.listen(socket), 'listening');
+const socket = join(tempFolder(), 'keeper.sock');
+const server = requestServer(async request => {
+  if (request.type === 'status') return { ok: true };
+  throw new KfsError('refused', 'not now', { next: 'later' });
 });
-afterEach(async () => {
-  server.close();
-  await rm(folder, { recursive: true, force: true });
-});
+await once(server.listen(socket), 'listening');
+after(() => server.close());
 
 /** What is answered to a raw line. */
 async function send(line: string): Promise<string> {
   const client = createConnection(socket);
   client.write(line);
-  let told = '';
-  for await (const chunk of client) told += chunk;
-  return told;
+  return text(client);
 }
 
 test('a line that is no request is answered with an error, and the next request as ever', {

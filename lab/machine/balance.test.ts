@@ -12,16 +12,7 @@ const machine = (group: number, processor: number, used: number) => ({ group, pr
 
 test('a machine moves to the processor that has time, and the one that evens out most', () => {
   const three = [machine(1, 0, 0.75), machine(2, 0, 0.25), machine(3, 1, 0.4)];
-  assert.deepEqual(
-    chooseMove(
-      three,
-      new Map([
-        [0, 1],
-        [1, 0.4],
-      ]),
-    ),
-    { group: 2, to: 1 },
-  );
+  assert.deepEqual(chooseMove(three, new Map([1, 0.4].entries())), { group: 2, to: 1 });
 });
 
 test('none moves without a gain', () => {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdtemp, readFile, rm, truncate, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { after, before, describe, test } from 'node:test';
-import { ensurePackages, findProgram } from '../../base/host-packages.ts';
-import { type BootContext, decideBoot } from './boot.ts';
+import { before, describe, test } from 'node:test';
+import { findProgram } from '../../base/host-packages.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
+import { decideBoot } from './boot.ts';
 import { espOffset, parseEntry } from './loader.ts';
 
 const network = {
@@ -15,22 +15,15 @@ const network = {
 const machine = { name: 'n1', mac: '52:54:00:00:00:01', address: '127.0.9.11', disk: '/dev/ubda', data: [] };
 
 describe('what a machine boots', () => {
-  let folder: string;
-  let context: BootContext;
-
-  before(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'kfs-boot-'));
-    context = {
-      machine,
-      network,
-      disk: join(folder, 'disk'),
-      scratch: join(folder, 'scratch'),
-      loader: true,
-    };
-    await writeFile(context.disk, '');
-    await truncate(context.disk, 64 * 2 ** 20);
-  });
-  after(() => rm(folder, { recursive: true, force: true }));
+  const folder = tempFolder();
+  const context = {
+    machine,
+    network,
+    disk: join(folder, 'disk'),
+    scratch: join(folder, 'scratch'),
+    loader: true,
+  };
+  before(() => writeFile(context.disk, '').then(() => truncate(context.disk, 64 * 2 ** 20)));
 
   const image = async (boot: object) => {
     await writeFile(join(folder, 'boot.json'), JSON.stringify(boot));
@@ -69,14 +62,7 @@ describe('what a machine boots', () => {
     await assert.rejects(decideBoot({ ...context, image: folder }), { code: 'image-failed' });
   });
 
-  test('an installed disk boots by its own first loader entry, with its own initrd', async t => {
-    await ensurePackages([
-      { package: 'mtools', why: 'reads loader entries', probe: 'mtype' },
-      { package: 'fdisk', why: 'makes a partition table to read', probe: 'sfdisk' },
-      { package: 'dosfstools', why: 'makes an EFI system partition to read', probe: 'mkfs.vfat' },
-    ]).catch(() => {});
-    const missing = ['sfdisk', 'mkfs.vfat', 'mcopy'].filter(program => !findProgram(program));
-    if (missing.length > 0) return t.skip(`this host lacks ${missing.join(', ')}`);
+  test('an installed disk boots by its own first loader entry, with its own initrd', async () => {
     await installed(context.disk);
     assert.equal(await espOffset(context.disk), 2 * 2 ** 20);
     const boot = await decideBoot(await image({ install: { args: '' } }));

@@ -12,6 +12,8 @@ const machine = {
 const emulator = { argv: ['qemu'], env: {}, ovmf: '/fw', kvm: false };
 const pc = { ...machine, vars: '/d/vars.fd', firmware: 'bios' as const };
 
+const boot = { from: 'disk', args: '' } as const;
+
 test('a User-mode Linux machine has its disks in order, its card on its tap and its console on standard output', () => {
   const argv = umlArgv(kernel, machine, { from: 'disk', args: 'root=LABEL=root  rw', initrd: '/d/initrd' });
   assert.equal(argv[0], '/k/linux');
@@ -38,7 +40,7 @@ test('a console that the image names is not named twice', () => {
 });
 
 test('a QEMU machine boots its disk by its firmware, the network second', () => {
-  const line = qemuArgv(emulator, pc, { from: 'disk', args: '' }).join(' ');
+  const line = qemuArgv(emulator, pc, boot).join(' ');
   assert.match(line, /virtio-blk-pci,drive=d0,serial=DISK0-n1,bootindex=0/);
   assert.match(line, /virtio-net-pci,netdev=u0,mac=52:54:00:77:00:11,bootindex=1/);
   assert.match(line, /-accel tcg/);
@@ -47,7 +49,7 @@ test('a QEMU machine boots its disk by its firmware, the network second', () => 
 
 test('a QEMU machine may try the network first; with UEFI it does so by its own firmware', () => {
   const networkFirst = { ...pc, quirks: { networkFirst: true } };
-  const line = qemuArgv(emulator, networkFirst, { from: 'disk', args: '' }).join(' ');
+  const line = qemuArgv(emulator, networkFirst, boot).join(' ');
   assert.match(line, /drive=d0,serial=DISK0-n1,bootindex=1 .*mac=52:54:00:77:00:11,bootindex=0$/);
   const uefi = qemuArgv(emulator, { ...pc, firmware: 'uefi' }, { from: 'network', args: '' }).join(' ');
   assert.match(uefi, /bootindex=1,romfile=$/);
@@ -55,7 +57,7 @@ test('a QEMU machine may try the network first; with UEFI it does so by its own 
 
 test('a machine as they stand on shelves: a second card, another disk, large sectors, a wrong clock', () => {
   const quirks = { cards: 2, sectors: 4096, clock: -8, other: '/old.img' };
-  const argv = qemuArgv(emulator, { ...pc, quirks }, { from: 'disk', args: '' });
+  const argv = qemuArgv(emulator, { ...pc, quirks }, boot);
   const line = argv.join(' ');
   assert.equal(argv.filter(word => word.startsWith('virtio-net-pci')).length, 2);
   assert.match(
@@ -65,28 +67,28 @@ test('a machine as they stand on shelves: a second card, another disk, large sec
   assert.match(line, /file=\/old\.img,\S+ -device virtio-blk-pci,drive=d2,serial=DISK2-n1 /);
   const base = Date.parse(`${/-rtc base=(\S+)/.exec(line)?.[1]}Z`);
   assert.ok(Math.abs(base - (Date.now() - 8 * 3_600_000)) < 5000);
-  assert.ok(umlArgv(kernel, { ...machine, quirks }, { from: 'disk', args: '' }).includes('ubd2=/old.img'));
+  assert.ok(umlArgv(kernel, { ...machine, quirks }, boot).includes('ubd2=/old.img'));
 });
 
 test('a lab that is ahead by a month starts its machines with that date', () => {
   const quirks = { later: 31 };
   const then = Date.now() + 31 * 24 * 3_600_000;
-  const uml = umlArgv(kernel, { ...machine, quirks }, { from: 'disk', args: '' }).join(' ');
+  const uml = umlArgv(kernel, { ...machine, quirks }, boot).join(' ');
   assert.ok(Math.abs(Number(/systemd\.clock_usec=(\d+)/.exec(uml)?.[1]) / 1000 - then) < 5000);
-  const pc31 = qemuArgv(emulator, { ...pc, quirks }, { from: 'disk', args: '' }).join(' ');
+  const pc31 = qemuArgv(emulator, { ...pc, quirks }, boot).join(' ');
   assert.ok(Math.abs(Date.parse(`${/-rtc base=(\S+)/.exec(pc31)?.[1]}Z`) - then) < 5000);
-  assert.doesNotMatch(umlArgv(kernel, machine, { from: 'disk', args: '' }).join(' '), /clock_usec/);
+  assert.doesNotMatch(umlArgv(kernel, machine, boot).join(' '), /clock_usec/);
 });
 
 test('a QEMU machine with UEFI has its own variable store', () => {
-  const line = qemuArgv(emulator, { ...pc, firmware: 'uefi' }, { from: 'disk', args: '' }).join(' ');
+  const line = qemuArgv(emulator, { ...pc, firmware: 'uefi' }, boot).join(' ');
   assert.match(line, /if=pflash,format=raw,readonly=on,file=\/fw\/OVMF_CODE_4M\.fd/);
   assert.match(line, /if=pflash,format=raw,file=\/d\/vars\.fd/);
   assert.doesNotMatch(line, /smm=on/);
 });
 
 test('Secure Boot has firmware of its own, whose variables nothing else can change', () => {
-  const line = qemuArgv(emulator, { ...pc, firmware: 'secure-boot' }, { from: 'disk', args: '' }).join(' ');
+  const line = qemuArgv(emulator, { ...pc, firmware: 'secure-boot' }, boot).join(' ');
   assert.match(line, /-machine q35,smm=on .*readonly=on,file=\/fw\/OVMF_CODE_4M\.ms\.fd/);
   assert.match(line, /cfi\.pflash01,property=secure,value=on/);
 });
@@ -111,7 +113,6 @@ test('the installer is started from outside, once: on its restart the emulator e
 });
 
 test('both kinds of machine get a drop-in that lets chrony step the clock at any time', () => {
-  const boot = { from: 'disk' as const, args: '' };
   for (const argv of [umlArgv(kernel, machine, boot), qemuArgv(emulator, pc, boot)]) {
     const base64 = /systemd\.unit-dropin\.chrony\.service[:=](\S+)/.exec(argv.join(' '))?.[1] ?? '';
     assert.match(atob(base64), /^ExecStartPost=-.* "makestep 1 -1" .*"maxpoll 10\.77\.0\.1 4"$/m);

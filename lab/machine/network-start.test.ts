@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { serveStartFiles } from '../../cluster/install/pxe/files.ts';
 import { startFromNetwork } from './network-start.ts';
 
@@ -14,8 +14,7 @@ const network = {
 };
 
 test('an expected machine gets the installer from whoever serves it, and another one nothing', async t => {
-  const folder = await mkdtemp(join(tmpdir(), 'kfs-network-start-'));
-  t.after(() => rm(folder, { recursive: true, force: true }));
+  const folder = tempFolder(t);
   await writeFile(join(folder, 'initrd'), 'the installer');
   const args = 'root=LABEL=root kfs.install=https://127.0.0.3:8443';
   const server = await serveStartFiles({

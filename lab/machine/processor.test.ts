@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { copyFile, mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { allowedIn, leastTaken, machinesOf, onOneProcessor } from './processor.ts';
 
 test('the processors of a process are read, ranges and single ones', () => {
@@ -19,22 +19,18 @@ test('a machine gets the processor that the fewest others have', () => {
   assert.equal(leastTaken([2, 3], [0, 0, 2, 3, 2]), 3);
 });
 
-test('what is started so stays on one processor, and the next machine is told', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'kfs-processor-'));
+test('what is started so stays on one processor, and the next machine is told', async t => {
+  const folder = tempFolder(t);
   const kernel = join(folder, 'kfs-processor');
   await copyFile('/usr/bin/sleep', kernel);
   const [program, ...args] = [...onOneProcessor(kernel), kernel, '60'];
   const machine = spawn(program!, args);
-  try {
-    await once(machine, 'spawn');
-    while (machinesOf('kfs-processor').length === 0) await sleep(20);
-    const own = allowedIn(readFileSync(`/proc/${machine.pid}/status`, 'utf8'));
-    assert.equal(own.length, 1);
-    assert.deepEqual(machinesOf('kfs-processor'), own);
-    const here = allowedIn(readFileSync('/proc/self/status', 'utf8'));
-    if (here.length > 1) assert.notEqual(Number(onOneProcessor(kernel).at(-1)), own[0]);
-  } finally {
-    machine.kill();
-    await rm(folder, { recursive: true });
-  }
+  t.after(() => machine.kill());
+  await once(machine, 'spawn');
+  while (machinesOf('kfs-processor').length === 0) await sleep(20);
+  const own = allowedIn(readFileSync(`/proc/${machine.pid}/status`, 'utf8'));
+  assert.equal(own.length, 1);
+  assert.deepEqual(machinesOf('kfs-processor'), own);
+  const here = allowedIn(readFileSync('/proc/self/status', 'utf8'));
+  if (here.length > 1) assert.notEqual(Number(onOneProcessor(kernel).at(-1)), own[0]);
 });

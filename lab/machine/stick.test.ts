@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { decideBoot } from './boot.ts';
 import { qemuArgv } from './qemu.ts';
 import { umlArgv } from './uml.ts';
@@ -21,15 +21,11 @@ const context = {
   ...{ disk: '/nowhere', scratch: '/nowhere' },
 };
 
-test('a machine with firmware leaves a stick to its firmware, whatever is on the disk', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'kfs-stick-'));
-  try {
-    const stick = join(folder, 'stick.img');
-    await writeFile(stick, 'a stick');
-    assert.deepEqual(await decideBoot({ ...context, stick, loader: false }), { from: 'stick', args: '' });
-  } finally {
-    await rm(folder, { recursive: true });
-  }
+test('a machine with firmware leaves a stick to its firmware, whatever is on the disk', async t => {
+  const folder = tempFolder(t);
+  const stick = join(folder, 'stick.img');
+  await writeFile(stick, 'a stick');
+  assert.deepEqual(await decideBoot({ ...context, stick, loader: false }), { from: 'stick', args: '' });
 });
 
 for (const loader of [true, false]) {

@@ -1,11 +1,12 @@
 /** The real keeper, router, and uplink, without machines. The file starts itself again in an empty network namespace. */
+
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
+import { eventually } from '../../base/testing/eventually.ts';
 import { madeOf } from '../checkpoints/running.ts';
 import { Lab, type LabStatus } from '../lab.ts';
 import { ensurePrograms } from '../packages.ts';
@@ -26,32 +27,16 @@ const PLUG_IN = `touch "$1"; unshare --net="$1" true
 ip link add wire type veth peer name eth0 netns "$1"; ip link set wire master br0 up
 nsenter --net="$1" sh -ec 'ip addr add 10.77.0.11/24 dev eth0; ip link set eth0 up; ip route add default via 10.77.0.1'`;
 
-async function until(what: string, holds: () => Promise<boolean>): Promise<void> {
-  for (const limit = Date.now() + 60_000; !(await holds()); await sleep(100))
-    assert.ok(Date.now() < limit, `waited in vain until ${what}`);
-}
-
 if (process.argv[2] !== 'isolated') {
   test('only packets for public addresses leave a lab, and none leave a closed one', async () => {
     await requireHost();
     await ensurePrograms(() => {});
     const namespaces = ['--map-root-user', '--net', '--pid', '--mount-proc', '--fork', '--kill-child'];
     // The shell is the first process there, and collects the ones that end.
-    const again = [
-      'bash',
-      '-c',
-      '"$@" & wait $!',
-      'init',
-      process.execPath,
-      import.meta.filename,
-      'isolated',
-    ];
+    const again = ['bash', '-c', '"$@" & wait $!', 'init', process.execPath, import.meta.filename];
     const env = { NODE_TEST_CONTEXT: undefined, PATH: `${process.env.PATH}:/usr/sbin` };
-    const { failed, all } = await execa('unshare', [...namespaces, ...again], {
-      env,
-      all: true,
-      reject: false,
-    });
+    const options = { env, all: true, reject: false } as const;
+    const { failed, all } = await execa('unshare', [...namespaces, ...again, 'isolated'], options);
     assert.ok(!failed, all);
   });
 } else {
@@ -82,7 +67,7 @@ if (process.argv[2] !== 'isolated') {
   const passing = async (sender: string[], addresses: string[]) => {
     const tag = `${++round} `;
     const send = `for to; do printf %s "${tag}$to" >/dev/udp/$to/${PORT} || true; done`;
-    await until('a packet for a public address arrives', async () => {
+    await eventually(async () => {
       await inside(send, [...addresses, PUBLIC], sender);
       return outside.received.includes(tag + PUBLIC);
     });
@@ -117,7 +102,7 @@ if (process.argv[2] !== 'isolated') {
     // This test has its own process namespace, so it sees no other lab's uplink.
     const { stdout } = await execa('pgrep', ['--newest', '--full', `(/|--argv0 )${uplink} `]);
     process.kill(Number(stdout), 'SIGKILL');
-    await until('the uplink has ended', async () => (await status()).uplink === 'none');
+    await eventually(async () => (await status()).uplink === 'none');
     assert.match((await status()).noWayOut!, /has ended \(its log is .*uplink.log\)$/);
   });
 
@@ -126,7 +111,7 @@ if (process.argv[2] !== 'isolated') {
     await lab.save('open');
     assert.equal((await up(2, '', true)).closed, true);
     assert.equal(await madeOf(lab.paths), key);
-    await until('the router answers', async () => (await addressOf('n1')) === '10.77.0.11');
+    await eventually(async () => (await addressOf('n1')) === '10.77.0.11');
     assert.equal(await addressOf('outside.example'), '');
     assert.doesNotMatch(await inside('ip link'), /uplink/);
     await assert.rejects(inside(`echo >/dev/udp/${PUBLIC}/${PORT}`), /unreachable/);

@@ -1,10 +1,9 @@
 /** The book's own image on a machine of the lab, installed as a reader does it: from the stick, with a config of its own. */
-import { execFile } from 'node:child_process';
+
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { promisify } from 'node:util';
+import { execa } from 'execa';
 import { ensureImage } from '../../software/os-image/build.ts';
 import { writeConfig } from '../../software/os-image/config.ts';
 import type { Job } from '../../software/os-image/job.ts';
@@ -12,8 +11,7 @@ import { makeStick } from '../../software/os-image/stick.ts';
 import type { Lab } from '../lab.ts';
 import { machinePaths } from '../paths.ts';
 import type { LabMachine } from '../spec.ts';
-
-const run = promisify(execFile);
+import { logged } from './support.ts';
 
 /** Firmware, boot loader and a kernel under emulation take minutes on a busy host. */
 const INSTALL_LIMIT_MS = 30 * 60_000;
@@ -35,7 +33,7 @@ export async function stickFor(machine: LabMachine, folder: string, job: Partial
   const { name } = machine;
   for (const key of ['reader', 'host']) {
     if (existsSync(join(folder, key))) continue;
-    await run('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-C', key, '-f', join(folder, key)]);
+    await execa('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-C', key, '-f', join(folder, key)]);
   }
   const yaml = join(folder, `${name}.yaml`);
   const config = join(folder, `${name}.ign`);
@@ -49,31 +47,25 @@ export async function stickFor(machine: LabMachine, folder: string, job: Partial
 
 /** What the installer has said; the machine is off, and the stick out. */
 export async function installFrom(lab: Lab, name: string, stick: string): Promise<string> {
-  const { log } = machinePaths(lab.paths, name);
-  await writeFile(log, '');
-  await lab.stick(name, stick);
-  await lab.power(name, 'on');
+  await startFrom(lab, name, stick);
   await lab.waitForOff(name, INSTALL_LIMIT_MS);
   await lab.stick(name);
-  return readFile(log, 'utf8');
+  return readFile(machinePaths(lab.paths, name).log, 'utf8');
 }
 
 /** What the installer says when it will not install: from the reason to the end. */
 export async function refusalOf(lab: Lab, name: string, stick: string): Promise<string> {
-  const { log } = machinePaths(lab.paths, name);
-  await writeFile(log, '');
+  await startFrom(lab, name, stick);
+  const [said] = await logged(lab, name, /FAILED: [\s\S]*the disk was not touched/, INSTALL_LIMIT_MS);
+  await lab.power(name, 'cut');
+  await lab.stick(name);
+  return said;
+}
+
+async function startFrom(lab: Lab, name: string, stick: string): Promise<void> {
+  await writeFile(machinePaths(lab.paths, name).log, '');
   await lab.stick(name, stick);
   await lab.power(name, 'on');
-  const limit = Date.now() + INSTALL_LIMIT_MS;
-  for (;;) {
-    const said = /FAILED: [\s\S]*the disk was not touched/.exec(await readFile(log, 'utf8'))?.[0];
-    if (said || Date.now() > limit) {
-      await lab.power(name, 'cut');
-      await lab.stick(name);
-      return said ?? 'the installer has refused nothing';
-    }
-    await sleep(200);
-  }
 }
 
 export async function start(lab: Lab, name: string): Promise<void> {
@@ -117,7 +109,7 @@ systemd:
 
 export async function loginOf(lab: Lab, name: string, folder: string): Promise<Login> {
   const argv = await loginArgv(lab, name, folder);
-  return async command => (await run('ssh', [...argv, command])).stdout.trim();
+  return async command => (await execa('ssh', [...argv, command], { stdin: 'ignore' })).stdout.trim();
 }
 
 /** The arguments for ssh, up to the command. */

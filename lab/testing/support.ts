@@ -1,15 +1,20 @@
 /** What the tests and the benchmark of the lab share. */
-import { execFile } from 'node:child_process';
+
+import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
+import { after, type TestContext } from 'node:test';
+import { execa, type Options } from 'execa';
 import { replaceFile } from '../../base/replace-file.ts';
+import { eventually } from '../../base/testing/eventually.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
+import { ensureTestImage } from '../image/test-image.ts';
 import { Lab } from '../lab.ts';
 import type { BootFile } from '../machine/boot.ts';
+import { machinePaths } from '../paths.ts';
 import { probe } from '../probe.ts';
 import { type Backend, type LabPlan, proposePlan, readPlan } from '../spec.ts';
-
-const run = promisify(execFile);
+import { insideLabArgv } from '../ssh.ts';
 
 /** A first boot on a loaded machine. */
 export const BOOT_LIMIT_MS = 240_000;
@@ -38,11 +43,48 @@ export async function sshTo(lab: Lab, image: string, name: string, command: stri
   await writeFile(known, `${name} ${boot.ssh!.knownHosts}\n`);
   const options = [`UserKnownHostsFile=${known}`, `IdentityFile=${join(image, 'key')}`, 'BatchMode=yes'];
   const flags = options.flatMap(option => ['-o', option]);
-  const { stdout } = await run('ssh', ['-F', lab.paths.sshConfig, ...flags, '-l', 'root', name, command]);
+  const { stdout } = await execa('ssh', ['-F', lab.paths.sshConfig, ...flags, '-l', 'root', name, command], {
+    stdin: 'ignore',
+  });
   return stdout.trim();
 }
 
 export async function switchOn(lab: Lab, name: string): Promise<void> {
   await lab.power(name, 'on');
   await lab.waitForSsh(name, BOOT_LIMIT_MS);
+}
+
+let testImage: Promise<string> | undefined;
+export const SMALL = { memory: 512, disk: 2, data: 1 };
+
+/** A closed lab in a directory of its own. Both are gone after the test, or without `t` after the suite. */
+export function testLab(t?: TestContext) {
+  (t ?? { after }).after(() => lab.down({ erase: true }));
+  const folder = tempFolder(t);
+  const lab = closedLab(join(folder, 'lab'));
+  const image = () => (testImage ??= ensureTestImage());
+  return {
+    folder,
+    lab,
+    ssh: async (name: string, command: string) => sshTo(lab, await image(), name, command),
+    /** Brings the lab up with small machines, and starts the test image on each. */
+    async boot(count = 1, settings: Parameters<Lab['up']>[0]['settings'] = {}): Promise<void> {
+      const plan = await planOf(folder, count, settings.backend);
+      await lab.up({ plan, settings: { image: await image(), ...SMALL, ...settings } });
+      await Promise.all(plan.machines.map(({ name }) => switchOn(lab, name)));
+    },
+  };
+}
+
+/** Waits until a machine's console has shown this. */
+export function logged(lab: Lab, name: string, what: RegExp, timeout = BOOT_LIMIT_MS) {
+  const look = async () =>
+    what.exec(await readFile(machinePaths(lab.paths, name).log, 'utf8').catch(() => ''));
+  return eventually(look, timeout, 200).catch(() => assert.fail(`${name} didn't say ${what}`));
+}
+
+/** Runs a program in the lab's network. */
+export async function inside(lab: Lab, argv: string[], options: Options = {}) {
+  const [program, ...words] = insideLabArgv(await lab.insidePid(), argv);
+  return String((await execa(program!, words, options)).stdout);
 }

@@ -1,21 +1,15 @@
 /** What the patches promise, tried by small programs on a machine. */
+
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, test } from 'node:test';
+import { before, describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { promisify } from 'node:util';
 import { ensureBuilder } from '../../software/builder/builder.ts';
-import type { Lab } from '../lab.ts';
-import { insideLabArgv } from '../ssh.ts';
-import { withOneMachine } from '../testing/one-machine.ts';
-import { noLab, sshTo } from '../testing/support.ts';
+import { inside, noLab, testLab } from '../testing/support.ts';
 
 describe("the lab's kernel", { skip: noLab, timeout: 3_600_000 }, () => {
-  let folder: string;
-  let lab: Lab;
-  let image: string;
+  const { folder, lab, ssh, boot } = testLab();
 
   /** What a program of `trials/` prints on the machine. */
   async function trial(name: string): Promise<string> {
@@ -26,12 +20,10 @@ describe("the lab's kernel", { skip: noLab, timeout: 3_600_000 }, () => {
     const builder = await ensureBuilder();
     await builder.run(['gcc', '-O1', '-s', '-o', `/out/${name}`, `/recipe/${name}.c`], { binds });
     const program = await readFile(join(folder, name), 'base64');
-    return sshTo(lab, image, 'n1', `echo ${program} | base64 -d >${name}; chmod +x ${name}; ./${name}`);
+    return ssh('n1', `echo ${program} | base64 -d >${name}; chmod +x ${name}; ./${name}`);
   }
 
-  withOneMachine('kernel-test', made => {
-    ({ folder, lab, image } = made);
-  });
+  before(() => boot());
 
   test('memory that one thread gives back is gone, although another thread runs meanwhile', async () => {
     assert.equal(await trial('given-back'), 'empty');
@@ -46,16 +38,13 @@ describe("the lab's kernel", { skip: noLab, timeout: 3_600_000 }, () => {
   });
 
   test('a machine sends again after the host has refused some of its packets', async () => {
-    const setTap = async (state: string) => {
-      const [program, ...words] = insideLabArgv(await lab.insidePid(), ['ip', 'link', 'set', 'tap0', state]);
-      await promisify(execFile)(program!, words);
-    };
+    const setTap = (state: string) => inside(lab, ['ip', 'link', 'set', 'tap0', state]);
     const sending = 'for n in $(seq 50); do echo >/dev/udp/10.77.0.1/9; sleep 0.2; done';
-    await sshTo(lab, image, 'n1', `setsid --fork bash -c '${sending}' >/dev/null 2>&1`);
+    await ssh('n1', `setsid --fork bash -c '${sending}' >/dev/null 2>&1`);
     await setTap('down');
     await sleep(2000);
     await setTap('up');
-    const dropped = await sshTo(lab, image, 'n1', 'cat /sys/class/net/*/statistics/tx_dropped');
+    const dropped = await ssh('n1', 'cat /sys/class/net/*/statistics/tx_dropped');
     assert.match(dropped, /[1-9]/);
   });
 });

@@ -8,13 +8,13 @@ import { type TestContext, test } from 'node:test';
 import { execa, execaSync } from 'execa';
 import { KfsError } from '../../base/errors.ts';
 import { tempFolder } from '../../base/testing/temp-folder.ts';
-import type { JournalEvent } from '../events.ts';
+import type { MachineSeen } from '../events.ts';
 import { type StatePaths, statePaths } from '../state.ts';
 import { openJournal } from './journal.ts';
 import { readJournal } from './read-journal.ts';
 import { SCHEMA_VERSION } from './schema.ts';
 
-const EVENT: JournalEvent = { type: 'machine.seen', at: 1, machine: 'n1', identity: 'id', bootId: 'boot' };
+const EVENT: MachineSeen = { type: 'machine.seen', at: 1, machine: 'n1', identity: 'id', bootId: 'boot' };
 
 /** The bytes of a journal of many pages. */
 function filled(paths: StatePaths): Buffer {

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '../../base/testing/eventually.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { probe } from '../../lab/probe.ts';
 import { type Builder, ensureBuilder, mmdebstrapArgv } from './builder.ts';
 import { insideArgv, insideEnv } from './inside.ts';
@@ -134,30 +134,22 @@ describe('the builder', { skip, timeout: 900_000 }, () => {
     assert.match(output, /QEMU emulator version 1\d\./);
   });
 
-  test('shows the folders that are named, writable, and works in the one that is asked for', async () => {
-    const folder = await mkdtemp(join(tmpdir(), 'kfs-builder-'));
-    try {
-      await builder.run(['sh', '-c', 'pwd >made'], { binds: [{ from: folder, to: '/out' }], cwd: '/out' });
-      assert.equal(await readFile(join(folder, 'made'), 'utf8'), '/out\n');
-    } finally {
-      await rm(folder, { recursive: true });
-    }
+  test('shows the folders that are named, writable, and works in the one that is asked for', async t => {
+    const folder = tempFolder(t);
+    await builder.run(['sh', '-c', 'pwd >made'], { binds: [{ from: folder, to: '/out' }], cwd: '/out' });
+    assert.equal(await readFile(join(folder, 'made'), 'utf8'), '/out\n');
   });
 
-  test('makes files that others can read, whatever the umask of its caller', async () => {
-    const folder = await mkdtemp(join(tmpdir(), 'kfs-builder-'));
+  test('makes files that others can read, whatever the umask of its caller', async t => {
+    const folder = tempFolder(t);
     const before = process.umask(0o77);
-    try {
-      const made = 'mkdir -p new && stat --format=%a new';
-      const { output } = await builder.run(['sh', '-c', made], {
-        binds: [{ from: folder, to: '/out' }],
-        cwd: '/out',
-      });
-      assert.equal(output.trim(), '755');
-    } finally {
-      process.umask(before);
-      await rm(folder, { recursive: true });
-    }
+    t.after(() => process.umask(before));
+    const made = 'mkdir -p new && stat --format=%a new';
+    const { output } = await builder.run(['sh', '-c', made], {
+      binds: [{ from: folder, to: '/out' }],
+      cwd: '/out',
+    });
+    assert.equal(output.trim(), '755');
   });
 
   test('what runs in it ends with the process that started it, even when that is killed', async () => {
@@ -171,9 +163,7 @@ describe('the builder', { skip, timeout: 900_000 }, () => {
     await new Promise(resolve => starter.stdout.once('data', resolve));
     assert.equal(countProcesses(`sleep ${mark}`) > 0, true);
     starter.kill('SIGKILL');
-    const limit = Date.now() + 10_000;
-    while (countProcesses(`sleep ${mark}`) > 0 && Date.now() < limit) await sleep(20);
-    assert.equal(countProcesses(`sleep ${mark}`), 0);
+    await eventually(() => countProcesses(`sleep ${mark}`) === 0, 10_000);
   });
 
   test('is not changed by what runs in it', async () => {

@@ -1,17 +1,16 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, test } from 'node:test';
+import { beforeEach, type TestContext, test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { cached, digestOf, needSpace, startTime, takeLock } from './cache.ts';
 
 let folder: string;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'kfs-cache-'));
+beforeEach(t => {
+  folder = tempFolder(t as TestContext);
 });
-afterEach(() => rm(folder, { recursive: true, force: true }));
 
 const options = (make: (draft: string) => Promise<void>) => ({
   ...{ path: join(folder, 'thing'), what: 'the thing', space: 1, make },

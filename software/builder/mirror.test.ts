@@ -1,21 +1,19 @@
 import assert from 'node:assert/strict';
-import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { KfsError } from '../../base/errors.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { debianMirror, explainSecurityArchive, imageSources } from './mirror.ts';
 
 const MAIN = 'http://host.example/debian/|unstable|Packages|Debian|Debian';
 const SECURITY = 'http://host.example/debian-security/|stable-security|Packages|Debian|Debian-Security';
 
 test('the image always has a source of security updates', async t => {
-  using bin = mkdtempDisposableSync(join(tmpdir(), 'kfs-apt-'));
-  const { PATH } = process.env;
-  process.env.PATH = bin.path;
-  t.after(() => Object.assign(process.env, { PATH }));
+  const bin = tempFolder(t);
+  t.mock.property(process, 'env', { ...process.env, PATH: bin });
   const source = async (targets: string[], KFS_DEBIAN_MIRROR = '') => {
-    writeFileSync(join(bin.path, 'apt-get'), `#!/bin/sh\necho '${targets.join('\n')}'\n`, { mode: 0o755 });
+    writeFileSync(join(bin, 'apt-get'), `#!/bin/sh\necho '${targets.join('\n')}'\n`, { mode: 0o755 });
     return /^deb (\S+) \w+-security /m.exec(imageSources(await debianMirror({ KFS_DEBIAN_MIRROR })))?.[1];
   };
   const debian = 'http://deb.debian.org/debian-security';

@@ -1,19 +1,11 @@
 /** A stick is made in the real builder, of a small image, and read back; then it is spoilt. */
+
 import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
-import {
-  copyFileSync,
-  mkdtempSync,
-  openSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-  writeSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync, openSync, readFileSync, statSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, describe, test } from 'node:test';
+import { before, describe, test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { ensureBuilder } from '../builder/builder.ts';
 import { namespacesDenied } from '../builder/namespaces.ts';
 import { ensureLoaders } from './loaders.ts';
@@ -22,11 +14,10 @@ import { hasInstalled, makeStick, verifyStick } from './stick.ts';
 const denied = process.getuid?.() === 0 ? undefined : namespacesDenied(['--user', '--map-auto']);
 
 describe('a stick', { skip: denied?.why ?? false, timeout: 900_000 }, () => {
-  const folder = mkdtempSync(join(tmpdir(), 'kfs-stick-test-'));
+  const folder = tempFolder();
   const at = (name: string) => join(folder, name);
   const machines = [{ name: 'n1', mac: '52:54:00:77:00:11', disk: '/dev/sda', config: at('n1.ign') }];
   const image = randomBytes(2 ** 20);
-  after(() => rmSync(folder, { recursive: true, force: true }));
 
   before(async () => {
     const digest = createHash('sha256').update(image).digest('hex');

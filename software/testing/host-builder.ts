@@ -6,7 +6,7 @@ import type { Builder, RunOptions, Watch } from '../builder/builder.ts';
 import { type Finished, run } from '../builder/process.ts';
 
 /** `script` is run for each program with `OUT` (the folder) and `NAME`; it should write the file `$OUT/$NAME`. */
-export function hostBuilder(script: string): Builder & { compiled: string[] } {
+function hostBuilder(script: string): Builder & { compiled: string[] } {
   const compiled: string[] = [];
   return {
     root: '/',
@@ -29,4 +29,12 @@ export function hostBuilder(script: string): Builder & { compiled: string[] } {
 function outOf({ binds = [] }: RunOptions): string {
   for (const bind of binds) if (typeof bind !== 'string' && bind.to === '/out') return bind.from;
   throw new Error('nothing is bound to /out');
+}
+
+export const WRITES = 'echo "bytes of $NAME" > "$OUT/$NAME"';
+
+/** Options for a build with such a builder. */
+export function building(script = WRITES) {
+  const builder = hostBuilder(script);
+  return { builder: async () => builder, compiled: builder.compiled };
 }

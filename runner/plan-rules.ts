@@ -16,6 +16,10 @@ export interface PlanRules<P extends Plan = Plan> {
     on: 'machine' | 'workstation',
   ): Record<string, string>;
   contentsOf(variable: string): Contents | undefined;
+  /** The workstation's files that a check reads, and that may change without making its step stale. */
+  filesOfCheck?(text: string, paths: StatePaths): string[];
+  /** Whether enough machines are there for the steps up to the hook `reserves`. */
+  canLoseOne?(plan: P, absent: string[]): boolean;
   /** The file for `ssh -F`, or undefined for the user's own configuration. */
   sshConfig(paths: StatePaths): string | undefined;
   /** Throws if the plan must not be used with this state directory. */

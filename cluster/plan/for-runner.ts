@@ -1,5 +1,7 @@
 /** The cluster's plan as the engine uses it. */
 
+import { join } from 'node:path';
+import { subjectsOf } from '../../runner/plan.ts';
 import type { PlanRules } from '../../runner/plan-rules.ts';
 import type { Runner } from '../../runner/run/runner.ts';
 import { BOOK_FOLDER } from '../../runner/state.ts';
@@ -14,6 +16,9 @@ import { contentsOf } from './variables.ts';
 
 export type ClusterRunner = Runner<Plan>;
 
+/** The fewest machines of which one may fail, and the most copies that Ceph keeps. */
+const ENOUGH = 3;
+
 export const CLUSTER_RULES: PlanRules<Plan> = {
   fields: Object.assign(
     {},
@@ -25,6 +30,19 @@ export const CLUSTER_RULES: PlanRules<Plan> = {
     return on === 'workstation' ? { ...env, ...noProxyFor(env, process.env) } : env;
   },
   contentsOf,
+  filesOfCheck(text, { plan, pki, mirror }) {
+    const places: Record<string, string> = { KFS_PLAN: plan, KFS_PKI: pki, pki, mirror };
+    const named = text.matchAll(/\b(KFS_PLAN|KFS_PKI|pki|mirror)\b[}"]*((?:\/[\w.-]+)*)/g);
+    return [...named].map(([, place, below]) => join(places[place!]!, below!));
+  },
+  canLoseOne(plan, absent) {
+    const [control, storage] = [subjectsOf(plan, 'control'), subjectsOf(plan, 'storage')];
+    const present = (names: string[]) => names.filter(name => !absent.includes(name)).length;
+    return (
+      present(control) >= Math.max(ENOUGH, control.length) &&
+      present(storage) >= Math.min(ENOUGH, storage.length)
+    );
+  },
   sshConfig: paths => paths.sshConfig,
   assertUsable: (plan, paths) => assertOwnPlan(paths, plan),
   render: (plan, paths) => renderState(plan, paths, { checkout: BOOK_FOLDER }),

@@ -3,9 +3,10 @@ import { test } from 'node:test';
 import { compileChapter } from './chapter.ts';
 import { brief, fence, step } from './testing/books.ts';
 
-const compile = (source: string) => compileChapter(source, 'content/docs/one/02-etcd.mdx');
+const FILE = 'content/docs/one/02-etcd.mdx';
+const compile = (source: string) => compileChapter(source, FILE);
 const findings = (source: string): string[] =>
-  brief(compile(source).findings).map(line => line.replace('content/docs/one/02-etcd.mdx:', ''));
+  brief(compile(source).findings).map(line => line.replace(`${FILE}:`, ''));
 
 test('a step gets all that its fence says, and defaults for the rest', () => {
   const source = `---
@@ -34,11 +35,10 @@ true
     title: 'etcd',
     description: 'The memory.',
     allowMs: 60_000,
-    file: 'content/docs/one/02-etcd.mdx',
+    file: FILE,
     steps: ['etcd-start', 'plain'],
   });
   const { digest, ...full } = steps[0]!;
-  const file = 'content/docs/one/02-etcd.mdx';
   assert.match(digest, /^[0-9a-f]{64}$/);
   assert.deepEqual(full, {
     id: 'etcd-start',
@@ -58,11 +58,11 @@ true
     labOnly: true,
     later: true,
     text: 'echo $KFS_MACHINE $' + '{KFS_CLUSTER}\n',
-    check: { text: 'test $KFS_ADDRESS\n', place: { file, line: 12, column: 1 } },
+    check: { text: 'test $KFS_ADDRESS\n', place: { file: FILE, line: 12, column: 1 } },
     variables: ['KFS_ADDRESS', 'KFS_CLUSTER', 'KFS_MACHINE'],
     files: [],
     heading: { text: 'Start it', anchor: 'start-it' },
-    place: { file, line: 8, column: 1 },
+    place: { file: FILE, line: 8, column: 1 },
   });
   const plain = steps[1]!;
   assert.deepEqual(
@@ -196,54 +196,49 @@ EOF`;
 });
 
 test('what is wrong with a fence is said at its place', () => {
-  const bad: [string, string[]][] = [
-    [fence('show="Bad_Id" on="first"', 'x'), ["1:9 step-id: `Bad_Id` isn't a valid id"]],
-    [fence('show on="first"', 'x'), ["1:9 step-id: `` isn't a valid id"]],
-    [fence('show="a"', 'x'), ['1:1 place: `a` does not say where it runs']],
-    [fence('show="a" on="master"', 'x'), ['1:18 place: `on`: unknown role `master`']],
-    [fence('show="a" on="first" colour="red"', 'x'), ['1:29 attribute: unknown attribute `colour`']],
-    [fence('show="a" on="first" settle="1s"', 'x'), ['1:29 attribute: `settle` on a show']],
+  const x = (meta: string) => fence(meta, 'x');
+  const bad: [string, string][] = [
+    [x('show="Bad_Id" on="first"'), "1:9 step-id: `Bad_Id` isn't a valid id"],
+    [x('show on="first"'), "1:9 step-id: `` isn't a valid id"],
+    [x('show="a"'), '1:1 place: `a` does not say where it runs'],
+    [x('show="a" on="master"'), '1:18 place: `on`: unknown role `master`'],
+    [x('show="a" on="first" colour="red"'), '1:29 attribute: unknown attribute `colour`'],
+    [x('show="a" on="first" settle="1s"'), '1:29 attribute: `settle` on a show'],
+    [x('gate="a" on="first" timeout="soon"'), "1:29 attribute: `timeout`: `soon` isn't a duration"],
     [
-      fence('gate="a" on="first" timeout="soon"', 'x'),
-      ["1:29 attribute: `timeout`: `soon` isn't a duration"],
+      x('gate="a" on="first" optional="drill lesson"'),
+      "1:29 attribute: `optional`: `lesson` isn't for this gate",
     ],
+    [x('gate="a" on="first" notrun="yes"'), '1:29 attribute: `notrun`: takes no value'],
+    [x('gate="a" on="first" needs'), '1:29 attribute: `needs`: has no value'],
+    [x('gate="a" on="first" needs="b C"'), "1:29 attribute: `needs`: `C` isn't a valid id"],
+    [x('gate="a" on="first" on="all"'), '1:29 attribute: `on` twice'],
+    [x('gate="a" on="first" {2-3}'), "1:29 attribute: `{2-3}` isn't a valid attribute"],
+    [x('on="first" gate="a"'), "1:20 attribute: `gate` isn't the first attribute"],
+    [x('gate="a" show="a" on="first"'), '1:18 attribute: both `gate` and `show`'],
     [
-      fence('gate="a" on="first" optional="drill lesson"', 'x'),
-      ["1:29 attribute: `optional`: `lesson` isn't for this gate"],
+      x('gate="a" on="first" for="etcd"'),
+      "1:29 place: this step has `for`, but doesn't run on the workstation",
     ],
-    [fence('gate="a" on="first" notrun="yes"', 'x'), ['1:29 attribute: `notrun`: takes no value']],
-    [fence('gate="a" on="first" needs', 'x'), ['1:29 attribute: `needs`: has no value']],
-    [fence('gate="a" on="first" needs="b C"', 'x'), ["1:29 attribute: `needs`: `C` isn't a valid id"]],
-    [fence('gate="a" on="first" on="all"', 'x'), ['1:29 attribute: `on` twice']],
-    [fence('gate="a" on="first" {2-3}', 'x'), ["1:29 attribute: `{2-3}` isn't a valid attribute"]],
-    [fence('on="first" gate="a"', 'x'), ["1:20 attribute: `gate` isn't the first attribute"]],
-    [fence('gate="a" show="a" on="first"', 'x'), ['1:18 attribute: both `gate` and `show`']],
-    [
-      fence('gate="a" on="first" for="etcd"', 'x'),
-      ["1:29 place: this step has `for`, but doesn't run on the workstation"],
-    ],
-    [fence('gate="a" on="workstation" for="workstation"', 'x'), ['1:35 place: `for` names the workstation']],
-    ['```bash gate="a" on="first"\nx\n```', ['1:1 fence: the language of this gate is `bash`']],
+    [x('gate="a" on="workstation" for="workstation"'), '1:35 place: `for` names the workstation'],
+    ['```bash gate="a" on="first"\nx\n```', '1:1 fence: the language of this gate is `bash`'],
     [
       '```sh steps="a" on="first"\nx\n```',
-      ["1:7 attribute: this fence has a step's attributes, but isn't a step"],
+      "1:7 attribute: this fence has a step's attributes, but isn't a step",
     ],
-    ['text\n\n```sh gate="a" on="first"\nx\n', ['3:1 fence: the fence is not closed']],
-    [fence('gate="a" on="first"', ''), ['1:1 fence: `a` has no text']],
-    [fence('step="a" on="first"', 'x'), ['1:1 step-check: step `a` has no check']],
-    [fence('event="a" on="first"', 'x'), ['1:1 step-check: event `a` has no check']],
-    [step('a', 'x') + fence('check="a"', 'x'), ['8:1 step-check: a second check for `a`']],
-    [fence('check="a"', 'x'), ['1:1 check-step: check `a` has no step']],
-    [
-      fence('check="a"', 'x') + fence('step="a" on="first"', 'x'),
-      ['1:1 check-step: check `a` is above its step'],
-    ],
-    [fence('gate="a" on="first"', 'x') + fence('check="a"', 'x'), ['4:1 check-step: gate `a` has a check']],
-    [step('a', 'x').replace('check="a"', 'check="a" on="first"'), ['5:19 attribute: `on` on a check']],
-    ['a <b\n', ["1:3 syntax: the chapter isn't valid MDX"]],
-    ['---\ntitle: [\n---\n', ["2:9 frontmatter: the frontmatter isn't valid YAML"]],
+    ['text\n\n```sh gate="a" on="first"\nx\n', '3:1 fence: the fence is not closed'],
+    [fence('gate="a" on="first"', ''), '1:1 fence: `a` has no text'],
+    [x('step="a" on="first"'), '1:1 step-check: step `a` has no check'],
+    [x('event="a" on="first"'), '1:1 step-check: event `a` has no check'],
+    [step('a', 'x') + x('check="a"'), '8:1 step-check: a second check for `a`'],
+    [x('check="a"'), '1:1 check-step: check `a` has no step'],
+    [x('check="a"') + x('step="a" on="first"'), '1:1 check-step: check `a` is above its step'],
+    [x('gate="a" on="first"') + x('check="a"'), '4:1 check-step: gate `a` has a check'],
+    [step('a', 'x').replace('check="a"', 'check="a" on="first"'), '5:19 attribute: `on` on a check'],
+    ['a <b\n', "1:3 syntax: the chapter isn't valid MDX"],
+    ['---\ntitle: [\n---\n', "2:9 frontmatter: the frontmatter isn't valid YAML"],
   ];
-  for (const [source, expected] of bad) assert.deepEqual(findings(source), expected, source);
+  for (const [source, expected] of bad) assert.deepEqual(findings(source), [expected], source);
 });
 
 test("a word in a block's title is no attribute", () => {

@@ -67,12 +67,8 @@ test('a folder without an outline is read by name, be it content/docs or the cha
     'top.mdx': page('Top', ''),
   };
   const bare = await compileBook(bookFolder(context, files));
-  const whole = await compileBook(
-    bookFolder(
-      context,
-      Object.fromEntries(Object.entries(files).map(([path, text]) => [`content/docs/${path}`, text])),
-    ),
-  );
+  const below = Object.entries(files).map(([path, text]) => [`content/docs/${path}`, text]);
+  const whole = await compileBook(bookFolder(context, Object.fromEntries(below)));
   const slugs = ['one/z', 'one/a', 'two/b', 'top'];
   for (const manifest of [bare, whole])
     assert.deepEqual(

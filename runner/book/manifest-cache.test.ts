@@ -1,23 +1,17 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { replaceFile } from '../../base/replace-file.ts';
 import { compileBook } from './compile.ts';
 import { cachedManifest } from './manifest-cache.ts';
-import { bookFolder } from './testing/books.ts';
+import { bookFolder, fence } from './testing/books.ts';
 
 test('the cache never gives a text that the page no longer has', async t => {
-  const book = bookFolder(t, {});
-  for (const name of ['node_modules', 'content/docs/part']) mkdirSync(join(book, name), { recursive: true });
-  writeFileSync(
-    join(book, 'content/book.yaml'),
-    'parts: [{ slug: part, title: P, chapters: [{ slug: one, title: O }] }]',
-  );
+  const outline = 'parts: [{ slug: part, title: P, chapters: [{ slug: one, title: O }] }]';
+  const book = bookFolder(t, { 'content/book.yaml': outline, 'node_modules/a': '' });
   const write = (text: string) =>
-    writeFileSync(
-      join(book, 'content/docs/part/one.mdx'),
-      `\`\`\`sh gate="a" on="workstation"\n${text}\n\`\`\`\n`,
-    );
+    replaceFile(join(book, 'content/docs/part/one.mdx'), fence('gate="a" on="workstation"', text));
   const cached = (compile = () => compileBook(book)) => cachedManifest(book, compile, book);
   const read = async () => (await cached()).steps[0]!.text.trim();
 

@@ -31,11 +31,12 @@ const common = (target: SshTarget, logLevel: 'ERROR' | 'INFO' = 'ERROR'): string
   ...option('ServerAliveCountMax', 3),
 ];
 
+const NO_FORWARDING = [...option('ForwardAgent', 'no'), ...option('ForwardX11', 'no')];
+
 /** The connection that all channels share; it lives as long as its command. */
 export const masterArgv = (target: SshTarget, socket: string, command: string): string[] => [
   ...common(target, 'INFO'),
-  ...option('ForwardAgent', 'no'),
-  ...option('ForwardX11', 'no'),
+  ...NO_FORWARDING,
   ...['-M', '-S', socket, '-T', '--', target.name, command],
 ];
 
@@ -43,16 +44,14 @@ export const masterArgv = (target: SshTarget, socket: string, command: string): 
 export const channelArgv = (target: SshTarget, socket: string, command: string): string[] => [
   ...common(target),
   ...option('ControlMaster', 'no'),
-  ...option('ForwardAgent', 'no'),
-  ...option('ForwardX11', 'no'),
+  ...NO_FORWARDING,
   ...['-S', socket, '-T', '--', target.name, command],
 ];
 
 /** One command, over a connection of its own. */
 export const commandArgv = (target: SshTarget, command: string): string[] => [
   ...common(target, 'INFO'),
-  ...option('ForwardAgent', 'no'),
-  ...option('ForwardX11', 'no'),
+  ...NO_FORWARDING,
   ...['-T', '--', target.name, command],
 ];
 

@@ -108,11 +108,6 @@ export class Channel {
     while (!this.closed) await this.changed();
   }
 
-  /** For tests: the process that can be killed to break the link. */
-  get pid(): number | undefined {
-    return this.#child.pid;
-  }
-
   /** What a login script prints comes before the supervisor's first line; it is not the step's. */
   #skipPreamble(bytes: Buffer): Buffer | null {
     const all = Buffer.concat([this.#preamble ?? Buffer.alloc(0), bytes]);
@@ -145,8 +140,6 @@ export class Channel {
   }
 
   #wake(): void {
-    const waiters = this.#waiters;
-    this.#waiters = [];
-    for (const waiter of waiters) waiter();
+    for (const waiter of this.#waiters.splice(0)) waiter();
   }
 }

@@ -1,13 +1,12 @@
 /** Output of a job from an offset on, then how it ended; proves that the transcript is whole. */
+
 import { createHash, type Hash } from 'node:crypto';
 import { KfsError } from '../../base/errors.ts';
 import type { Carrier } from './carrier.ts';
 import type { Channel } from './channel.ts';
 import { parseEnding } from './ending.ts';
-import type { Chunk, Ending } from './machine.ts';
+import type { Ending, Sink } from './machine.ts';
 import { checkId, noSuchJob } from './request.ts';
-
-type Sink = (chunk: Chunk) => Promise<void> | void;
 
 export class Follower {
   readonly id: string;

@@ -1,23 +1,23 @@
 /** The `Machine` over any way to a host: each request is a channel to the supervisor there. */
+
 import type { Duplex } from 'node:stream';
 import { capture } from './capture.ts';
 import type { Carrier } from './carrier.ts';
 import type { Channel } from './channel.ts';
 import { Follower } from './follow.ts';
-import { forget, jobs, timing } from './jobs.ts';
+import { jobs } from './jobs.ts';
 import { lock } from './lock.ts';
 import type {
   Captured,
-  Chunk,
   Ending,
   Facts,
   Job,
   JobStatus,
   Lock,
   Machine,
-  Moment,
   Monitor,
   Shell,
+  Sink,
   Size,
 } from './machine.ts';
 import { monitor } from './monitor.ts';
@@ -58,12 +58,7 @@ export class HostMachine implements Machine {
   }
 
   /** Goes on with the channel of `start`, or of the last call, where the offset fits; else opens one. */
-  async follow(
-    id: string,
-    offset: number,
-    sink: (chunk: Chunk) => Promise<void> | void,
-    signal?: AbortSignal,
-  ): Promise<Ending> {
+  async follow(id: string, offset: number, sink: Sink, signal?: AbortSignal): Promise<Ending> {
     let follower = this.#following.get(checkId(id));
     if (!follower?.continues(offset)) {
       follower = this.#keep(new Follower(this.#carrier, id, offset, undefined, follower));
@@ -98,22 +93,13 @@ export class HostMachine implements Machine {
     return jobs(this.#carrier, signal);
   }
 
-  timing(id: string): Promise<Moment[]> {
-    return timing(this.#carrier, id);
-  }
-
   async forget(id: string): Promise<void> {
-    await forget(this.#carrier, id);
+    await ask(this.#carrier, `forget ${checkId(id)}`, 'finished');
     this.#following.delete(id);
   }
 
-  capture(
-    script: string,
-    env: Record<string, string>,
-    timeoutMs: number,
-    signal?: AbortSignal,
-  ): Promise<Captured> {
-    return capture(this.#carrier, script, env, timeoutMs, signal);
+  capture(...asked: Parameters<Machine['capture']>): Promise<Captured> {
+    return capture(this.#carrier, ...asked);
   }
 
   monitor(wanted: Monitor, signal: AbortSignal): Promise<never> {
@@ -130,12 +116,7 @@ export class HostMachine implements Machine {
 
   async close(): Promise<void> {
     for (const follower of this.#following.values()) follower.close();
-    for (const talking of this.#talking.values()) {
-      talking.then(
-        channel => channel.end(),
-        () => {},
-      );
-    }
+    for (const talking of this.#talking.values()) talking.then(channel => channel.end()).catch(() => {});
     await this.#carrier.close();
   }
 

@@ -111,19 +111,6 @@ onEachHost('a job on', on => {
     assert.match(seen.text, /got it/);
   });
 
-  it('knows when each piece of its output was written', async () => {
-    const it = job('echo one; sleep 0.5; echo two');
-    await on.machine.start(it);
-    const ending = await on.machine.follow(it.id, 0, () => {});
-    const moments = await on.machine.timing(it.id);
-    assert.equal(
-      moments.reduce((sum, { bytes }) => sum + bytes, 0),
-      ending.bytes,
-    );
-    const [one, two] = [moments[0]?.atMs ?? 0, moments.at(-1)?.atMs ?? 0];
-    assert.ok(two - one >= 480 && two - one < 5000, JSON.stringify(moments));
-  });
-
   it('can be followed from any byte, and again after its end', async () => {
     const it = job('printf 0123456789');
     await on.machine.start(it);

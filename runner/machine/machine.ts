@@ -60,18 +60,13 @@ export type JobStatus = { id: string; bootId: string } & (
   | { state: 'ended'; ending: Ending }
 );
 
-/** When the host saw a piece of a job's output, however late it came here. */
-export interface Moment {
-  /** Milliseconds since the start. */
-  atMs: number;
-  bytes: number;
-}
-
 /** A piece of a job's output. */
 export interface Chunk {
   offset: number;
   bytes: Uint8Array;
 }
+
+export type Sink = (chunk: Chunk) => Promise<void> | void;
 
 export interface Captured {
   status: number;
@@ -110,12 +105,7 @@ export interface Machine {
   /** Ships the script and starts it under the supervisor; returns the boot id it was started under. Idempotent by id. */
   start(job: Job, signal?: AbortSignal): Promise<{ bootId: string }>;
   /** Output from `offset` on, then how it ended. Every chunk is awaited before the next: back pressure. */
-  follow(
-    id: string,
-    offset: number,
-    sink: (chunk: Chunk) => Promise<void> | void,
-    signal?: AbortSignal,
-  ): Promise<Ending>;
+  follow(id: string, offset: number, sink: Sink, signal?: AbortSignal): Promise<Ending>;
   input(id: string, bytes: Uint8Array): Promise<void>;
   /** Whether a process of the job is blocked reading from its terminal. */
   awaitsInput(id: string, signal?: AbortSignal): Promise<boolean>;
@@ -124,8 +114,6 @@ export interface Machine {
   stop(id: string, force: boolean): Promise<void>;
   /** Jobs whose spool is still on the host. */
   jobs(signal?: AbortSignal): Promise<JobStatus[]>;
-  /** When the output of an ended job was written, by the host's clock; the bytes add up to its length. */
-  timing(id: string): Promise<Moment[]>;
   /** Removes the spool of an ended job, after its output is recorded here. */
   forget(id: string): Promise<void>;
   /** Runs a short read-only script without a PTY (a check), `bash -euo pipefail`. */

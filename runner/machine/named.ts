@@ -1,15 +1,11 @@
 /** The machine of a name: the workstation itself, or a host of the ssh configuration. */
+import type { StatePaths } from '../state.ts';
 import { localMachine } from './local.ts';
 import type { Machine } from './machine.ts';
 import { sshMachine } from './ssh.ts';
 
-/** Folders and the file of a state directory, of those that `StatePaths` has. */
-interface Paths {
-  jobs: string;
-  work: string;
-  /** Undefined for the user's own configuration. */
-  sshConfig: string | undefined;
-}
+/** Without `sshConfig`, ssh reads the user's own configuration. */
+type Paths = Pick<StatePaths, 'jobs' | 'work'> & { sshConfig: string | undefined };
 
 export const machineNamed = (name: string, { jobs, work, sshConfig }: Paths): Machine =>
   name === 'workstation'

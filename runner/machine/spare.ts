@@ -34,13 +34,7 @@ export class Spare {
   close(): void {
     this.#closed = true;
     clearTimeout(this.#timer);
-    for (const kept of this.#kept) {
-      kept.then(
-        channel => channel.end(),
-        () => {},
-      );
-    }
-    this.#kept = [];
+    for (const kept of this.#kept.splice(0)) kept.then(channel => channel.end()).catch(() => {});
   }
 
   #refillLater(): void {

@@ -1,21 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileBook } from '../book/compile.ts';
-import { bookFolder } from '../book/testing/books.ts';
+import { bookFolder, fence } from '../book/testing/books.ts';
 import { testBook } from '../run/testing/book.ts';
 import { openFixture } from '../run/testing/runner-fixture.ts';
 import { mergeRecords, readBookRecord, unrecordedSteps } from './book-record.ts';
 import { buildRecord } from './record-file.ts';
 
 test('a step is unrecorded until its present text and check have passed, unless it is marked as not run', async t => {
-  const block = (words: string, text: string) => `\`\`\`sh ${words}\n${text}\n\`\`\`\n`;
   const book = (text: string, check: string, mark = '') => {
-    const page = [
-      '---\ntitle: T\n---',
-      block(`step="a" on="workstation" ${mark}`, text),
-      block('check="a"', check),
-    ];
-    return compileBook(bookFolder(t, { 'content/docs/1/1-one.mdx': page.join('\n') }));
+    const page = fence(`step="a" on="workstation" ${mark}`, text) + fence('check="a"', check);
+    return compileBook(bookFolder(t, { 'content/docs/1/1-one.mdx': `---\ntitle: T\n---\n${page}` }));
   };
   const fixture = await openFixture(t, { manifest: await book('false', 'test -e a') });
   const record = buildRecord(fixture.runner);
@@ -44,20 +39,4 @@ test('a record from a run without a plan keeps the versions of the older one', (
 test('a damaged record is named instead of being taken for an empty one, which would be overwritten', t => {
   const book = bookFolder(t, { 'content/record.json': '<<<<<<< HEAD' });
   assert.throws(() => readBookRecord(book), /record\.json can't be read/);
-});
-
-test('a record of a run without a plan leaves the versions as they were', () => {
-  const record = (versions: Record<string, string>) => ({
-    format: 1 as const,
-    recordedAt: '',
-    host: '',
-    versions,
-    steps: {},
-  });
-  const { versions } = mergeRecords(
-    { steps: [] } as never,
-    record({ KFS_VERSION_ETCD: '3.7.4' }),
-    record({}),
-  );
-  assert.deepEqual(versions, { KFS_VERSION_ETCD: '3.7.4' });
 });

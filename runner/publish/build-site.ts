@@ -1,5 +1,5 @@
 /** Builds the pages of a book with Astro. */
-import { mkdir, mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtempDisposable } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
 import { withLock } from '../../base/lock.ts';
@@ -44,14 +44,11 @@ export async function buildSite(options: BuildOptions): Promise<void> {
   const { compileBook } = await import('../book/compile.ts');
   await compileBook(options.book); // what is wrong with the book is said in its own words, and before Astro starts
   await mkdir(CACHE, { recursive: true });
-  const aside = await mkdtemp(join(CACHE, 'build-'));
-  try {
-    const site = join(aside, 'site');
-    await withAstroLock(() => runAstro({ ...options, out: site }, join(aside, 'cache')), options.signal);
-    await placeSite(site, options.files ?? {}, out);
-  } finally {
-    await rm(aside, { recursive: true, force: true });
-  }
+  await using temporary = await mkdtempDisposable(join(CACHE, 'build-'));
+  const aside = temporary.path;
+  const site = join(aside, 'site');
+  await withAstroLock(() => runAstro({ ...options, out: site }, join(aside, 'cache')), options.signal);
+  await placeSite(site, options.files ?? {}, out);
 }
 
 /** Astro keeps the list of chapters in the checkout, so two of its commands at once would read each other's. */

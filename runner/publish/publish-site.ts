@@ -1,6 +1,7 @@
 /** The site for other people: the pages, and beside them the PDF and a way to get the runner. */
+
 import { existsSync, statSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
@@ -32,20 +33,17 @@ export async function publishSite({ pdf: named, ...options }: PublishOptions): P
     files[downloads.pdf.file] = pdf;
     options.log?.(`the site includes ${pdf}, printed on ${statSync(pdf).mtime.toISOString().slice(0, 10)}\n`);
   }
-  const folder = await mkdtemp(join(tmpdir(), 'kfs-publish-'));
-  try {
-    const repository = options.repository ?? (await readOutline(options.book)).outline.repository;
-    // The archive has this book. Readers of another one would get the wrong steps.
-    if (resolve(options.book) === CHECKOUT && !repository) {
-      const file = `${name}.tar.gz`;
-      const archive = join(folder, file);
-      const { locked } = await packProject(CHECKOUT, name, archive);
-      downloads.project = { file, bytes: statSync(archive).size, folder: name, locked };
-      files[file] = archive;
-    }
-    await buildSite({ ...options, downloads, files });
-    return downloads;
-  } finally {
-    await rm(folder, { recursive: true, force: true });
+  await using temporary = await mkdtempDisposable(join(tmpdir(), 'kfs-publish-'));
+  const folder = temporary.path;
+  const repository = options.repository ?? (await readOutline(options.book)).outline.repository;
+  // The archive has this book. Readers of another one would get the wrong steps.
+  if (resolve(options.book) === CHECKOUT && !repository) {
+    const file = `${name}.tar.gz`;
+    const archive = join(folder, file);
+    const { locked } = await packProject(CHECKOUT, name, archive);
+    downloads.project = { file, bytes: statSync(archive).size, folder: name, locked };
+    files[file] = archive;
   }
+  await buildSite({ ...options, downloads, files });
+  return downloads;
 }

@@ -80,9 +80,7 @@ const versionsIn = (environment: Record<string, string>): Record<string, string>
  */
 export function recordOfJournal(runner: Runner, events: JournalEvent[]): RunRecord {
   const current = new Map(runner.manifest().steps.map(step => [step.id, step.digest]));
-  const byRun = new Map<string, JournalEvent[]>();
-  for (const event of events)
-    if ('run' in event) byRun.set(event.run, [...(byRun.get(event.run) ?? []), event]);
+  const byRun = Map.groupBy(events, event => 'run' in event && event.run);
   const runs = [...byRun.values()].filter(of =>
     of.some(event => event.type === 'run.started' && current.get(event.step) === event.digest),
   );

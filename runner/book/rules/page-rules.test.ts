@@ -18,14 +18,10 @@ test('heading: a second title, and levels that are skipped', () => {
   const found = headings(
     compileChapter('# One\n\n### Three\n\n## Two\n\n### Three\n\n## Two\n\n#### Four\n', 'c.mdx'),
   );
-  assert.deepEqual(
-    brief(found),
-    [
-      'c.mdx:1:1 heading: a first-level heading in the text: One',
-      'c.mdx:3:1 heading: level 3 below level 2: Three',
-      'c.mdx:11:1 heading: level 4 below level 2: Four',
-    ].filter((_, index) => index !== 1),
-  );
+  assert.deepEqual(brief(found), [
+    'c.mdx:1:1 heading: a first-level heading in the text: One',
+    'c.mdx:11:1 heading: level 4 below level 2: Four',
+  ]);
   assert.deepEqual(brief(headings(compileChapter('### Three\n', 'c.mdx'))), [
     'c.mdx:1:1 heading: level 3 below level 1: Three',
   ]);

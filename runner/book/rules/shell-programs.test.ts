@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import { installLine } from '../../../base/host-packages.ts';
 import { compileChapter } from '../chapter.ts';
@@ -9,13 +8,6 @@ import { stepTexts } from './rule.ts';
 import { SHELLCHECK_MISSING, shellPrograms } from './shell-programs.ts';
 
 const texts = (...sources: string[]) => stepTexts([compileChapter(sources.join('\n'), 'c.mdx')]);
-const hasShellcheck = (() => {
-  try {
-    return execFileSync('shellcheck', ['--version']).length > 0;
-  } catch {
-    return false;
-  }
-})();
 
 test('shell-syntax: what bash cannot read, at its line, checks too', async () => {
   const sources = [
@@ -44,9 +36,7 @@ test('shellcheck: a program that is missing is said once, with how to install it
   assert.match(SHELLCHECK_MISSING, /to install it: .* shellcheck/i);
 });
 
-const needsShellcheck = { skip: hasShellcheck ? false : "shellcheck isn't installed" };
-
-test('shellcheck: warnings at their line and column', needsShellcheck, async () => {
+test('shellcheck: warnings at their line and column', async () => {
   const sources = [
     step('a', 'x=1\necho "$y"\nfor i in "$@"; do true; done'),
     '- item\n\n  ```sh show="b" on="first"\n  true\n  echo $(ls) "$z"\n  ```\n',
@@ -64,16 +54,12 @@ test('shellcheck: warnings at their line and column', needsShellcheck, async () 
   );
 });
 
-test(
-  "shellcheck: the plan's variables are defined, and a step ends at its first failure",
-  needsShellcheck,
-  async () => {
-    const { findings } = await shellPrograms(texts(step('a', 'cd "$KFS_HOME"\nls "$KFS_ANYTHING"')));
-    assert.deepEqual(findings, []);
-  },
-);
+test("shellcheck: the plan's variables are defined, and a step ends at its first failure", async () => {
+  const { findings } = await shellPrograms(texts(step('a', 'cd "$KFS_HOME"\nls "$KFS_ANYTHING"')));
+  assert.deepEqual(findings, []);
+});
 
-test('shellcheck: one text that it cannot read does not hide the others', needsShellcheck, async () => {
+test('shellcheck: one text that it cannot read does not hide the others', async () => {
   const { findings } = await shellPrograms(texts(step('a', 'echo "'), step('b', 'echo "$y"')));
   assert.deepEqual(
     findings.map(({ rule, place }) => `${place.line} ${rule}`),
@@ -81,7 +67,7 @@ test('shellcheck: one text that it cannot read does not hide the others', needsS
   );
 });
 
-test('shellcheck: programs inside a step, at their place in the page', needsShellcheck, async () => {
+test('shellcheck: programs inside a step, at their place in the page', async () => {
   const write = (opening: string, body: string) => `install -D -m 0755 /dev/stdin ${opening}\n${body}\nEOF`;
   const cases: [string, string[]][] = [
     [write("/bin/a <<'EOF'", '#!/bin/sh\necho "$lost"'), ['3:7 SC2154']],

@@ -1,16 +1,16 @@
 /** Small books for tests, on disk and in memory. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { TestContext } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { compileChapter } from '../chapter.ts';
 import type { Finding } from '../finding.ts';
 import { stepTexts, type TextRule } from '../rules/rule.ts';
 
 /** A folder with these files, gone after the test. */
 export function bookFolder(context: TestContext, files: Record<string, string>): string {
-  const dir = mkdtempSync(join(tmpdir(), 'kfs-book-'));
-  context.after(() => rmSync(dir, { recursive: true, force: true }));
+  const dir = tempFolder(context);
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(dir, path)), { recursive: true });
     writeFileSync(join(dir, path), text);

@@ -28,11 +28,3 @@ serve_forget() {
     rm -rf "$dir" && say finished
   fi
 }
-
-# Timing: ID. `timing BYTES`, and the bytes.
-serve_timing() {
-  local file=$root/jobs/$1/timing
-  [[ -e $file ]] || { say missing; return; }
-  say timing "$(stat -c %s "$file")"
-  cat "$file"
-}

@@ -16,7 +16,7 @@
 #
 #   job      boot id, limit (ms), window, working directory     script   the text, as `bash -euo pipefail script`
 #   session  PATH, HOME and the like of the login               env      exports for the script (may hold secrets)
-#   out      what the terminal showed: raw bytes, no more       timing   "seconds bytes" for each piece of it
+#   out      what the terminal showed: raw bytes, no more
 #   in       FIFO, read by the terminal                         ctl      FIFO, read by the supervisor
 #   alive    FIFO that the supervisor holds open: end of file on it means that the supervisor is gone
 #   pid      of the supervisor      stage   of the session leader in the terminal      unit   systemd's, if any
@@ -78,7 +78,7 @@ say ready
 read -r -t 3600 verb words || exit 0
 # shellcheck disable=SC2086 # the words of a request are file-name safe
 case $verb in
-  facts | start | attach | talk | awaits | stop | jobs | forget | timing | capture | monitor) "serve_$verb" $words ;;
+  facts | start | attach | talk | awaits | stop | jobs | forget | capture | monitor) "serve_$verb" $words ;;
   lock) serve_lock "$words" ;;
   *) say failed "unknown request $verb" ;;
 esac

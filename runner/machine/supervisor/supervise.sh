@@ -27,7 +27,7 @@ clock() {
 # the step shall not.
 in_terminal() {
   SHELL=/bin/bash KFS_SUPERVISOR=$here KFS_SPOOL=$dir env --default-signal=INT,QUIT,PIPE script --quiet --return --echo always \
-    --log-out /dev/null --log-timing "$dir/timing" --command '. "$KFS_SUPERVISOR/stage.sh"' \
+    --log-out /dev/null --command '. "$KFS_SUPERVISOR/stage.sh"' \
     <>"$dir/in" >&3 2>"$dir/err" 3>&- 7>&- &
   echo $! >"$dir/terminal"
   wait $!
@@ -171,7 +171,7 @@ record() {
   read -r sum _ <&4
   echo "${how:-exited} ${status:-137} $((${ended:-$now} - began)) $size $sum ." >"$dir/status"
   exec 9>&-
-  sync "$dir/out" "$dir/timing" "$dir/status" "$dir"
+  sync "$dir/out" "$dir/status" "$dir"
 }
 
 # Claims the job, and starts its terminal.
@@ -199,7 +199,7 @@ begin() {
 exec 9<>"$dir/alive" 7<>"$dir/ctl"
 read -r _ limit _ _ work <"$dir/job"
 how='' status='' ended='' kill_at='' digested=-1 phase=run
-trap 'sync "$dir/out" "$dir/timing"; exit 0' TERM # the machine goes down: leave no status
+trap 'sync "$dir/out"; exit 0' TERM # the machine goes down: leave no status
 # shellcheck source=/dev/null
 if [[ $4 == adopt ]]; then . "$here/adopt.sh"; else begin; fi
 deadline=$((began + limit)) look_at=$((began + GLANCE))

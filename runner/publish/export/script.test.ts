@@ -3,10 +3,10 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { shellQuote } from '../../../base/shell-word.ts';
 import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { compileChapter } from '../../book/chapter.ts';
 import type { Step } from '../../book/manifest.ts';
+import { exportLines } from '../../machine/text.ts';
 import { exportChapter, hereDocument } from './script.ts';
 
 const root = tempFolder();
@@ -28,10 +28,7 @@ function bench(chapter: string, machines = ['m1']) {
       if (step.on === 'workstation' && !step.for) return ['workstation'];
       return step.on === 'storage' ? [] : machines;
     },
-    renderEnv: env =>
-      Object.entries(env)
-        .map(([name, value]) => `export ${name}=${shellQuote(value)}\n`)
-        .join(''),
+    renderEnv: exportLines,
     environment: ({ on }, subject) => ({
       KFS_CLUSTER: "it's home",
       ...(subject === 'workstation' ? {} : { KFS_MACHINE: subject }),
@@ -42,13 +39,12 @@ function bench(chapter: string, machines = ['m1']) {
     const file = join(home, `${host}.sh`);
     writeFileSync(file, scripts.get(host) as string);
     const env = { PATH: process.env.PATH, HOME: home };
-    const { status, stdout, stderr } = spawnSync('bash', [file, ...args], {
+    return spawnSync('bash', [file, ...args], {
       input,
       env,
       cwd: '/',
       encoding: 'utf8',
     });
-    return { status, stdout, stderr };
   };
   const read = (name: string): string => readFileSync(join(home, name), 'utf8');
   return { home, scripts, steps, run, read };
@@ -56,14 +52,17 @@ function bench(chapter: string, machines = ['m1']) {
 
 const fence = (kind: string, text: string): string => `\`\`\`\`sh ${kind}\n${text}\n\`\`\`\`\n\n`;
 
+/** A step with its check. */
+const checked = (kind: string, text: string, check: string): string =>
+  fence(kind, text) + fence(`check=${/".*?"/.exec(kind)}`, check);
+
 test('a script runs the exact text of each step, in order, and a second run changes nothing', () => {
   const trap =
     // biome-ignore lint/suspicious/noTemplateCurlyInString: it is shell
     'cp "${BASH_SOURCE[0]}" got # tabs\there, ünïcode, $1 `true`\ncat <<\'KFS_TEXT\' >body\nKFS_TEXT\necho ran >>log';
   const { run, read, steps } = bench(
     fence('gate="home" on="workstation"', 'test -d "$KFS_HOME"') +
-      fence('step="trap" on="workstation"', trap) +
-      fence('check="trap"', 'test -f got') +
+      checked('step="trap" on="workstation"', trap, 'test -f got') +
       fence('show="values" on="workstation"', 'echo "$KFS_CLUSTER, $PWD"'),
   );
   const first = run('workstation');
@@ -79,11 +78,13 @@ test('a script runs the exact text of each step, in order, and a second run chan
 
 test('a step runs under bash -euo pipefail in a process of its own', () => {
   const { run, read } = bench(
-    fence('step="leaks" on="first"', 'leak=1\ncd /\ntouch "$HOME/leaks"') +
-      fence('check="leaks"', 'test -f leaks') +
-      // biome-ignore lint/suspicious/noTemplateCurlyInString: it is shell
-      fence('step="strict" on="first"', 'echo "${leak:-none} $PWD" >seen\nfalse | true\ntouch never') +
-      fence('check="strict"', 'test -f never'),
+    checked('step="leaks" on="first"', 'leak=1\ncd /\ntouch "$HOME/leaks"', 'test -f leaks') +
+      checked(
+        'step="strict" on="first"',
+        // biome-ignore lint/suspicious/noTemplateCurlyInString: it is shell
+        'echo "${leak:-none} $PWD" >seen\nfalse | true\ntouch never',
+        'test -f never',
+      ),
   );
   const { status, stderr } = run('m1');
   assert.equal(status, 1);
@@ -100,10 +101,11 @@ test('a gate that is not met stops, and says what it printed', () => {
 
 test('the check is tried again until it holds or its time to settle is over', () => {
   const { run } = bench(
-    fence('step="slow" on="first" settle="20s"', '(sleep 1.5; touch ready) >/dev/null 2>&1 &') +
-      fence('check="slow"', 'test -f ready') +
-      fence('step="never" on="first"', 'true') +
-      fence('check="never"', 'echo looked; false'),
+    checked(
+      'step="slow" on="first" settle="20s"',
+      '(sleep 1.5; touch ready) >/dev/null 2>&1 &',
+      'test -f ready',
+    ) + checked('step="never" on="first"', 'true', 'echo looked; false'),
   );
   const { status, stdout, stderr } = run('m1');
   assert.equal(status, 1);
@@ -112,9 +114,7 @@ test('the check is tried again until it holds or its time to settle is over', ()
 });
 
 test('a step that takes too long is ended, with all that it started', () => {
-  const { run } = bench(
-    fence('step="long" on="first" timeout="1s"', 'sleep 60') + fence('check="long"', 'false'),
-  );
+  const { run } = bench(checked('step="long" on="first" timeout="1s"', 'sleep 60', 'false'));
   // `run` returns when nobody holds its output any more.
   const startedAt = Date.now();
   const { status, stderr } = run('m1');
@@ -123,9 +123,7 @@ test('a step that takes too long is ended, with all that it started', () => {
 });
 
 test('what destroys runs only when the name of the machine was typed', () => {
-  const chapter =
-    fence('step="wipe" on="first" destroys="the disk"', 'touch wiped') +
-    fence('check="wipe"', 'test -f wiped');
+  const chapter = checked('step="wipe" on="first" destroys="the disk"', 'touch wiped', 'test -f wiped');
   const { run, read } = bench(chapter);
   for (const input of ['', '\n', 'yes\n', 'm2\n']) {
     const { status, stderr } = run('m1', { input });
@@ -138,9 +136,7 @@ test('what destroys runs only when the name of the machine was typed', () => {
 });
 
 test('what a person does is told and waited for', () => {
-  const { run } = bench(
-    fence('event="plug" on="first" hands="1m"', '# Press the button.') + fence('check="plug"', 'true'),
-  );
+  const { run } = bench(checked('event="plug" on="first" hands="1m"', '# Press the button.', 'true'));
   const alone = run('m1');
   assert.deepEqual([alone.status, /its input has ended/.test(alone.stderr)], [1, true]);
   const helped = run('m1', { input: '\n' });
@@ -149,9 +145,7 @@ test('what a person does is told and waited for', () => {
 });
 
 test('an event runs once for its text, and again when asked', () => {
-  const { run, read } = bench(
-    fence('event="drill" on="first"', 'echo x >>drills') + fence('check="drill"', 'true'),
-  );
+  const { run, read } = bench(checked('event="drill" on="first"', 'echo x >>drills', 'true'));
   run('m1');
   run('m1');
   assert.equal(read('drills'), 'x\n');
@@ -161,7 +155,7 @@ test('an event runs once for its text, and again when asked', () => {
 
 test('after a restart of the machine the script goes on behind it', () => {
   const { run, read, home, steps } = bench(
-    fence('event="restart" on="first" reboots', 'echo x >>restarts') + fence('check="restart"', 'true'),
+    checked('event="restart" on="first" reboots', 'echo x >>restarts', 'true'),
   );
   const first = run('m1');
   assert.equal(first.status, 75);
@@ -177,8 +171,7 @@ test('after a restart of the machine the script goes on behind it', () => {
 
 test('of several ways one is taken', () => {
   const way = (name: string): string =>
-    fence(`step="${name}" on="first" either="software"`, `touch ${name}`) +
-    fence(`check="${name}"`, `test -f ${name}`);
+    checked(`step="${name}" on="first" either="software"`, `touch ${name}`, `test -f ${name}`);
   const { run, read } = bench(way('build') + way('download'));
   assert.equal(run('m1', { input: 'n\n\n' }).status, 0);
   assert.throws(() => read('build'));
@@ -190,10 +183,11 @@ test('of several ways one is taken', () => {
 
 test('each host has its own script, which waits for what another does first', () => {
   const { scripts, run, read } = bench(
-    fence('step="key" on="workstation" for="etcd"', 'echo "$KFS_MACHINE" >>keys') +
-      fence('check="key"', 'grep -x "$KFS_MACHINE" keys') +
-      fence('step="use" on="etcd"', 'echo "$KFS_MACHINE" >used') +
-      fence('check="use"', 'test -f used'),
+    checked(
+      'step="key" on="workstation" for="etcd"',
+      'echo "$KFS_MACHINE" >>keys',
+      'grep -x "$KFS_MACHINE" keys',
+    ) + checked('step="use" on="etcd"', 'echo "$KFS_MACHINE" >used', 'test -f used'),
     ['m1', 'm2'],
   );
   assert.deepEqual([...scripts.keys()], ['workstation', 'm1', 'm2']);
@@ -210,19 +204,17 @@ test('each host has its own script, which waits for what another does first', ()
 
 test('of alternatives a script waits for those that have a machine under this plan', () => {
   const way = (id: string, on: string) =>
-    fence(`step="${id}" on="${on}" either="space"`, `touch ${id}`) + fence(`check="${id}"`, `test -f ${id}`);
+    checked(`step="${id}" on="${on}" either="space"`, `touch ${id}`, `test -f ${id}`);
   const { run } = bench(
     way('disks', 'storage') +
       way('folder', 'workstation') +
-      fence('step="use" on="etcd"', 'touch used') +
-      fence('check="use"', 'test -f used'),
+      checked('step="use" on="etcd"', 'touch used', 'test -f used'),
   );
   assert.match(run('m1').stdout, /must be done first, on other hosts:\n {5}folder on workstation\n/);
 });
 
 test('--from begins at a step, --list runs nothing, and what is not there is refused', () => {
-  const step = (id: string): string =>
-    fence(`step="${id}" on="first"`, `touch ${id}`) + fence(`check="${id}"`, `test -f ${id}`);
+  const step = (id: string): string => checked(`step="${id}" on="first"`, `touch ${id}`, `test -f ${id}`);
   const { run, read } = bench(step('a') + step('b'));
   assert.match(run('m1', { args: ['--list'] }).stdout, /== a[\s\S]*== b/);
   assert.equal(run('m1', { args: ['--from', 'b'] }).status, 0);

@@ -7,14 +7,11 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from
 import { join } from 'node:path';
 import { before, test } from 'node:test';
 import { promisify } from 'node:util';
-import { missingPackages } from '../../../base/host-packages.ts';
+import { replaceFile } from '../../../base/replace-file.ts';
 import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { CHECKOUT } from '../../state.ts';
-import { PRINTER_PACKAGES } from './chromium.ts';
 
 const KFS = join(CHECKOUT, 'cli', 'main.ts');
-const lacks = missingPackages(PRINTER_PACKAGES).map(item => item.package);
-const skip = lacks.length > 0 && `this host lacks ${lacks.join(', ')}`;
 
 const LONG = `echo ${Array.from({ length: 30 }, (_, i) => `word-${i}`).join(' ')} the-very-end`;
 const FILES = {
@@ -83,21 +80,14 @@ const sheets = async (): Promise<string[]> => [
 ];
 
 before(async () => {
-  for (const [name, text] of Object.entries(FILES)) {
-    const file = join(folder, 'book', 'content', name);
-    mkdirSync(join(file, '..'), { recursive: true });
-    writeFileSync(file, text);
-  }
+  for (const [name, text] of Object.entries(FILES)) replaceFile(join(folder, 'book/content', name), text);
   mkdirSync(desk);
-  if (skip) return;
   const said = JSON.parse(await run(process.execPath, ...argv, '--paper', 'letter', '--json'));
   assert.equal(said.out, pdf);
   assert.equal(said.pages, (await sheets()).length - 2);
 });
 
-test('the contents name the sheet on which each page begins, and that sheet has the number', {
-  skip,
-}, async () => {
+test('the contents name the sheet on which each page begins, and that sheet has the number', async () => {
   const text = await sheets();
   const contents = text.findIndex(sheet => sheet.includes('Contents'));
   for (const title of ['The first chapter', 'Its later page', 'The second chapter', 'Größe']) {
@@ -108,9 +98,7 @@ test('the contents name the sheet on which each page begins, and that sheet has 
   }
 });
 
-test('links lead to the place in the book or to the web, and the outline to the headings', {
-  skip,
-}, async () => {
+test('links lead to the place in the book or to the web, and the outline to the headings', async () => {
   const text = await sheets();
   const place = text.findIndex(sheet => sheet.includes('Arrived.'));
   const xml = await run('pdftohtml', '-xml', '-i', '-stdout', pdf);
@@ -119,7 +107,7 @@ test('links lead to the place in the book or to the web, and the outline to the 
   assert.match(xml, new RegExp(`<item page="${place}">The place</item>`));
 });
 
-test('a cross-reference names its sheet, and the index those of terms and steps', { skip }, async () => {
+test('a cross-reference names its sheet, and the index those of terms and steps', async () => {
   const text = await sheets();
   const sheetWith = (words: string) => text.findIndex(sheet => sheet.includes(words));
   const [place, start] = [sheetWith('Arrived.'), sheetWith('Go to')];
@@ -129,9 +117,7 @@ test('a cross-reference names its sheet, and the index those of terms and steps'
   assert.match(index, new RegExp(`long ?, ${start}$`, 'm'));
 });
 
-test('the site offers the PDF that was printed here, and the repository that the book names', {
-  skip,
-}, async () => {
+test('the site offers the PDF that was printed here, and the repository that the book names', async () => {
   const out = join(folder, 'site');
   await run(process.execPath, ...argv.slice(0, -1), '--out', out, '--base', '/book/');
   const html = (page: string) => readFileSync(join(out, page, 'index.html'), 'utf8');
@@ -145,16 +131,14 @@ test('the site offers the PDF that was printed here, and the repository that the
   );
 });
 
-test('a long line of code is there to its end, within the sheet; a folded step and its check are open', {
-  skip,
-}, async () => {
+test('a long line of code is there to its end, within the sheet; a folded step and its check are open', async () => {
   const words = (await run('pdftotext', '-bbox', pdf, '-')).matchAll(/xMax="([\d.]+)".*>(.*)<\/word>/g);
   const edges = new Map([...words].map(([, xMax, word]) => [word, Number(xMax)]));
   for (const word of [...LONG.split(' '), 'folded-away'])
     assert.ok((edges.get(word) ?? Infinity) < 612 - 50, `${word} ends at ${edges.get(word)}`);
 });
 
-test('the paper is the one asked for, and nothing of the runner is on it', { skip }, async () => {
+test('the paper is the one asked for, and nothing of the runner is on it', async () => {
   assert.match(await run('pdfinfo', pdf), /Page size: +612 x 792 pts/);
   assert.doesNotMatch((await sheets()).join(), /To run the steps from this page|Copy to clipboard|Search/);
 });
@@ -166,7 +150,7 @@ test('a file that is no PDF stays, and the command says so before it begins', as
   assert.equal(readFileSync(letter, 'utf8'), 'dear');
 });
 
-test('Ctrl-C leaves nothing behind', { skip }, async () => {
+test('Ctrl-C leaves nothing behind', async () => {
   const own = mkdtempSync(join(folder, 'tmp-'));
   const kfs = spawn(process.execPath, [...argv, join(own, 'x.pdf')], {
     env: { ...process.env, TMPDIR: own },

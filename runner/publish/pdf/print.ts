@@ -2,7 +2,7 @@
  * The whole book as one PDF. Chromium lays out the page that `components/print` makes, and prints it twice, because the
  * contents, the cross-references, and the index can name the sheets only when they are known.
  */
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtempDisposable, writeFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -37,25 +37,22 @@ export async function printBook(options: PrintOptions): Promise<{ out: string; p
   const { book, paper, repository, signal, say } = options;
   const out = await targetFile(book, options.file);
   await ensurePrinter(say);
-  const folder = await mkdtemp(join(tmpdir(), 'kfs-pdf-'));
-  try {
-    const site = join(folder, 'site');
-    say('building the pages');
-    await buildSite({ book, base: '/', repository, out: site, print: true, signal });
-    const draft = join(folder, 'draft.pdf');
-    await mkdir(dirname(out), { recursive: true });
-    await using server = await serve(site);
-    await using browser = await openChromium(signal);
-    say('laying out the book');
-    const page = await openBook(browser, server, paper);
-    await writeFile(draft, await page.pdf({ preferCSSPageSize: true }));
-    const pdf = await printNumbered(page, draft, say);
-    const pages = await countPages(draft);
-    replaceFile(out, pdf);
-    return { out, pages };
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+  await using temporary = await mkdtempDisposable(join(tmpdir(), 'kfs-pdf-'));
+  const folder = temporary.path;
+  const site = join(folder, 'site');
+  say('building the pages');
+  await buildSite({ book, base: '/', repository, out: site, print: true, signal });
+  const draft = join(folder, 'draft.pdf');
+  await mkdir(dirname(out), { recursive: true });
+  await using server = await serve(site);
+  await using browser = await openChromium(signal);
+  say('laying out the book');
+  const page = await openBook(browser, server, paper);
+  await writeFile(draft, await page.pdf({ preferCSSPageSize: true }));
+  const pdf = await printNumbered(page, draft, say);
+  const pages = await countPages(draft);
+  replaceFile(out, pdf);
+  return { out, pages };
 }
 
 /** Numbers the places as `draft` has them, and prints. If that has moved any of them, it does so once more. */

@@ -27,7 +27,7 @@ export function isFinished(core: Core, planned: Planned[], selection: Selection,
 
 /**
  * Whether a proof is older than a change that makes no step stale. A machine that was installed again may have taken
- * a workstation step's result with it, and a backup of the plan, the keys, or the mirror is outdated by each new file.
+ * a workstation step's result with it, and a backup of the workstation's files is outdated by each new one.
  */
 export function isOvertaken(core: Core, step: Step, subject: string): boolean {
   if (step.on !== 'workstation' || step.kind !== 'step') return false;
@@ -35,13 +35,8 @@ export function isOvertaken(core: Core, step: Step, subject: string): boolean {
     .entries(step.id, subject)
     .findLast(({ run }) => run?.finished && isGood(run.finished.outcome))?.run?.finished;
   if (!proof || proof.seq < core.history.lastReinstallation()) return true;
-  return filesOfCheck(core, step).some(path => changedAt(path) > proof.at);
-}
-
-function filesOfCheck({ paths }: Core, { check }: Step): string[] {
-  const places = { KFS_PLAN: paths.plan, KFS_PKI: paths.pki, pki: paths.pki, mirror: paths.mirror };
-  const named = check?.text.matchAll(/\b(KFS_PLAN|KFS_PKI|pki|mirror)\b[}"]*((?:\/[\w.-]+)*)/g) ?? [];
-  return [...named].map(([, place, below]) => join(places[place as keyof typeof places], below!));
+  const files = core.book.rules.filesOfCheck?.(step.check?.text ?? '', core.paths) ?? [];
+  return files.some(path => changedAt(path) > proof.at);
 }
 
 /** The last change of a file, or below a directory. For a missing file, that of the directory that lacks it. */

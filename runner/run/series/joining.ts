@@ -12,7 +12,6 @@ import { Book, type CellRef, hostOf } from '../cells/subjects.ts';
 import type { Core } from '../core.ts';
 import { type Closed, closeUnderNeeds } from './closure.ts';
 import { reachedSteps } from './reached.ts';
-import { reserveSteps } from './reserves.ts';
 
 type Rule = (step: Step, ref: CellRef) => boolean;
 
@@ -77,6 +76,13 @@ export function joining(
     .cells()
     .filter(ref => isWanted(ref) && !isExcluded(ref) && cells.cell(ref)?.status !== 'done');
   return closeUnderNeeds(book, cells, wanted, isExcluded);
+}
+
+/** The steps that let the cluster survive a machine. A join runs them once it can, although the reader hasn't got to them. */
+function reserveSteps({ manifest, plan, rules }: Book, reached: Set<string>, absent: string[]): string[] {
+  const { reserves = '', volumes = '' } = manifest.hooks;
+  if (!plan || !reached.has(volumes) || !rules.canLoseOne?.(plan, absent)) return [];
+  return manifest.chapters.flatMap(({ steps }) => steps.slice(0, steps.indexOf(reserves) + 1));
 }
 
 /** What the variables hold that have changed since the cell's last proof. */

@@ -1,5 +1,6 @@
 /** Plans for tests of the engine, with a variable of each kind that it tells apart. */
 import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Plan } from '../../plan.ts';
 import type { PlanRules } from '../../plan-rules.ts';
 
@@ -35,6 +36,8 @@ export const TEST_RULES: PlanRules<TestPlan> = {
     if (/^KFS_(PKI|SSH_CONFIG)$/.test(name)) return 'location';
     return /^KFS_(BUILD|VERSION)_/.test(name) ? 'build' : undefined;
   },
+  filesOfCheck: (text, { pki }) =>
+    [...text.matchAll(/KFS_PKI([\w/]*)/g)].map(([, below]) => join(pki, below!)),
   sshConfig: paths => paths.sshConfig,
   assertUsable() {},
   render(_plan, { work }) {

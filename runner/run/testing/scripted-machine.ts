@@ -46,7 +46,6 @@ export function scriptedMachine(name: string) {
       ),
     capture: async script => ({ status: made.has(script) ? 0 : 1, output: '', timedOut: false }),
     awaitsInput: async () => false,
-    timing: async () => [],
     forget: async id => void jobs.delete(id),
     close: async () => {},
   };

@@ -1,5 +1,4 @@
 /** `kfs run` as a person has it: in a terminal, left by Ctrl-C, read through a pipe. */
-
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -8,8 +7,8 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { execa } from 'execa';
 import pty from 'node-pty';
-import { eventually } from '../base/testing/eventually.ts';
 import { bookFolder, fence } from '../runner/book/testing/books.ts';
+import { eventually } from '../runner/machine/testing/sshd.ts';
 import { CHECKOUT } from '../runner/state.ts';
 
 const KFS = join(CHECKOUT, 'kfs');

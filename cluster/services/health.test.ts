@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { after, test } from 'node:test';
-import { eventually } from '../../base/testing/eventually.ts';
 import type { Machine } from '../../runner/machine/machine.ts';
+import { eventually } from '../../runner/machine/testing/sshd.ts';
 import { cleanUp, emptyState, lab, machine } from '../pki/testing/lab.ts';
 import { HealthService } from './health.ts';
 

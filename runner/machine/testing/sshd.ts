@@ -10,6 +10,8 @@ import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { cut, descendants, signal } from './processes.ts';
 
+export { eventually } from '../../../base/testing/eventually.ts';
+
 const SSHD = '/usr/sbin/sshd';
 const SYSTEM_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const NAME = 'testhost';

@@ -1,5 +1,4 @@
 /** What a machine sees when its cable is pulled. It has no network then, so it reports on its console. */
-
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { before, describe, test } from 'node:test';

@@ -1,5 +1,4 @@
 /** What the installer does to a disk that is not empty: the book's own image, on a machine that starts in seconds. */
-
 import assert from 'node:assert/strict';
 import { readFile, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';

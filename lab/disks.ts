@@ -126,12 +126,8 @@ export async function allocated(file: string): Promise<number> {
 
 /** Bytes that files and folders really take, together; what is not there takes none. */
 export async function diskUse(paths: string[]): Promise<number> {
-  const sizes = await Promise.all(paths.filter(existsSync).map(useOf));
-  return sizes.reduce((sum, size) => sum + size, 0);
-}
-
-async function useOf(path: string): Promise<number> {
-  const sizes = await Promise.all((await filesAt(path)).map(allocated));
+  const files = await Promise.all(paths.filter(existsSync).map(filesAt));
+  const sizes = await Promise.all(files.flat().map(allocated));
   return sizes.reduce((sum, size) => sum + size, 0);
 }
 

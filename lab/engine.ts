@@ -20,7 +20,7 @@ export interface Engine {
 export async function engineOf(
   backend: Backend,
   machines: LabMachine[],
-  report: Report,
+  report: Report = () => {},
   signal?: AbortSignal,
 ): Promise<Engine> {
   const engine: Engine = {};

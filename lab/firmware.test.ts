@@ -1,5 +1,4 @@
 /** The book's image on a PC, from its firmware on, with the kernel that Debian ships: the slowest thing that a lab does. */
-
 import assert from 'node:assert/strict';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,5 +1,4 @@
 /** A port on loopback that leads to a server in a lab whose machine stays off. */
-
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';

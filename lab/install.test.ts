@@ -1,5 +1,4 @@
 /** What a machine without firmware boots: its installer while its disk is empty, then the disk's own entries. */
-
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';

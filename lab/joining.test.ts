@@ -1,5 +1,4 @@
 /** A machine joins a lab that is up, and is then cut off from it in ways that are not a power cut. */
-
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

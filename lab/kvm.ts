@@ -3,7 +3,7 @@
  * until it looks for its first program; the answer is kept for this host and this boot of it.
  */
 import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
-import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtempDisposable, readdir, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -66,22 +66,11 @@ export function judge(output: string): KvmAnswer {
 }
 
 async function tryBoot(emulator: Emulator, kernel: string): Promise<string> {
-  const options = [
-    '-accel',
-    'kvm',
-    '-cpu',
-    'host',
-    '-m',
-    '512',
-    '-nodefaults',
-    '-display',
-    'none',
-    '-serial',
-    'stdio',
-  ];
+  const processor = ['-accel', 'kvm', '-cpu', 'host'];
+  const devices = ['-m', '512', '-nodefaults', '-display', 'none', '-serial', 'stdio'];
   const boot = ['-no-reboot', '-kernel', kernel, '-append', 'console=ttyS0 panic=-1'];
   const [program, ...before] = emulator.argv;
-  const child = execa(program!, [...before, ...options, ...boot], {
+  const child = execa(program!, [...before, ...processor, ...devices, ...boot], {
     env: emulator.env,
     all: true,
     buffer: false,
@@ -102,20 +91,16 @@ async function tryBoot(emulator: Emulator, kernel: string): Promise<string> {
 async function stockKernel(report: Report, signal?: AbortSignal): Promise<string> {
   const builder = await ensureBuilder(report, signal);
   const make = async (draft: string) => {
-    const out = await mkdtemp(join(tmpdir(), 'kfs-kernel-'));
-    try {
-      const binds = [{ from: out, to: '/out' }];
-      await builder.run(['bash', '-euo', 'pipefail', '-c', FETCH], {
-        binds,
-        cwd: '/out',
-        what: 'fetching a stock kernel',
-      });
-      await mkdir(draft, { recursive: true });
-      const name = (await readdir(join(out, 'boot'))).find(entry => entry.startsWith('vmlinuz'))!;
-      await writeFile(join(draft, 'vmlinuz'), readFileSync(join(out, 'boot', name)));
-    } finally {
-      await rm(out, { recursive: true, force: true });
-    }
+    await using out = await mkdtempDisposable(join(tmpdir(), 'kfs-kernel-'));
+    const binds = [{ from: out.path, to: '/out' }];
+    await builder.run(['bash', '-euo', 'pipefail', '-c', FETCH], {
+      binds,
+      cwd: '/out',
+      what: 'fetching a stock kernel',
+    });
+    await mkdir(draft, { recursive: true });
+    const name = (await readdir(join(out.path, 'boot'))).find(entry => entry.startsWith('vmlinuz'))!;
+    await writeFile(join(draft, 'vmlinuz'), readFileSync(join(out.path, 'boot', name)));
   };
   const path = cacheFolder('stock-kernel', builder.id);
   return join(await cached({ path, what: 'a stock kernel', space: 2 ** 30, report, make }), 'vmlinuz');

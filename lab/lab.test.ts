@@ -1,5 +1,4 @@
 /** The lab for real: machines are switched on, cut, saved. On a cold cache the first test builds kernel and image. */
-
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';

@@ -2,17 +2,17 @@
 import { existsSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { formatError, KfsError } from '../base/errors.ts';
 import { replaceFile } from '../base/replace-file.ts';
+import { until } from '../base/until.ts';
 import { type Lock, type Report, shareLock, takeLock } from '../software/builder/cache.ts';
 import { heldStill } from './checkpoints/running.ts';
 import { type About, CheckpointStore, type StateParts } from './checkpoints/states.ts';
 import { ensureDisks, needLabSpace, refuseOtherSizes, wipeDisks } from './disks.ts';
 import { type Engine, engineOf, ensureFirmware } from './engine.ts';
 import { resumeForwards } from './forwards.ts';
-import { type Action, ask, KEEPER_VERSION, type LabStatus } from './keeper/protocol.ts';
+import { type Action, ask, KEEPER_VERSION, type LabStatus, notUp } from './keeper/protocol.ts';
 import { keeperPid, reloadFirewall, startKeeper, stopKeeper } from './launch.ts';
 import { readBootFile } from './machine/boot.ts';
 import { refuseNoStick } from './machine/stick.ts';
@@ -69,45 +69,41 @@ export class Lab {
    * with the same plan it does nothing.
    */
   async up(options: UpOptions): Promise<LabStatus> {
-    const report = options.report ?? (() => {});
+    const { report = () => {} } = options;
     await mkdir(this.paths.root, { recursive: true, mode: 0o700 });
-    const lock = await takeLock(this.paths.upLock, 'the lab', options);
-    try {
-      await this.clearUp();
-      const given = options.settings ?? {};
-      const former = await this.spec().catch(() => undefined);
-      const before = former?.settings;
-      const settings = settled(before, given);
-      const plan = former && options.keepOthers ? withOthers(options.plan, former.plan) : options.plan;
-      refuseOtherSizes(this.paths, plan, before, given);
-      checkPlan(plan, settings.backend);
-      const spec: Spec = { plan, settings };
-      const running = await this.currentStatus();
-      const closed = options.closed ?? existsSync(this.paths.closed);
-      if (running.up && closed !== running.closed)
-        this.refuseWhileOn(running, `${closed ? 'closing' : 'opening'} the lab`);
-      else if (running.up) {
-        const updated = await this.update(running, spec, options);
-        if (updated) return updated;
-        this.refuseWhileOn(running, 'the plan or the settings changed');
-      }
-      if (closed) replaceFile(this.paths.closed, '');
-      else await rm(this.paths.closed, { force: true });
-      await requireHost();
-      await ensurePrograms(report, options.signal);
-      const engine = await this.#engineOf(settings.backend, plan.machines, report, options.signal);
-      await stopKeeper(this.paths);
-      await this.makeMachines(spec, engine);
-      report({ phase: 'network', done: 0, total: 1, text: 'starting the network' });
-      await startKeeper(this.paths, { ...spec, uplink: closed ? CLOSED : chooseUplink(), ...engine });
-      writeSsh(this.paths, plan.machines);
-      this.remember(spec);
-      await this.resumeServers(report);
-      report({ phase: 'network', done: 1, total: 1, text: 'the network is up' });
-      return (await ask(this.paths.socket, { type: 'status' }))!;
-    } finally {
-      await lock.release();
+    await using _lock = await takeLock(this.paths.upLock, 'the lab', options);
+    await this.clearUp();
+    const given = options.settings ?? {};
+    const former = await this.spec().catch(() => undefined);
+    const before = former?.settings;
+    const settings = settled(before, given);
+    const plan = former && options.keepOthers ? withOthers(options.plan, former.plan) : options.plan;
+    refuseOtherSizes(this.paths, plan, before, given);
+    checkPlan(plan, settings.backend);
+    const spec: Spec = { plan, settings };
+    const running = await this.currentStatus();
+    const closed = options.closed ?? existsSync(this.paths.closed);
+    if (running.up && closed !== running.closed)
+      this.refuseWhileOn(running, `${closed ? 'closing' : 'opening'} the lab`);
+    else if (running.up) {
+      const updated = await this.update(running, spec, options);
+      if (updated) return updated;
+      this.refuseWhileOn(running, 'the plan or the settings changed');
     }
+    if (closed) replaceFile(this.paths.closed, '');
+    else await rm(this.paths.closed, { force: true });
+    await requireHost();
+    await ensurePrograms(report, options.signal);
+    const engine = await this.#engineOf(settings.backend, plan.machines, report, options.signal);
+    await stopKeeper(this.paths);
+    await this.makeMachines(spec, engine);
+    report({ phase: 'network', done: 0, total: 1, text: 'starting the network' });
+    await startKeeper(this.paths, { ...spec, uplink: closed ? CLOSED : chooseUplink(), ...engine });
+    writeSsh(this.paths, plan.machines);
+    this.remember(spec);
+    await this.resumeServers(report);
+    report({ phase: 'network', done: 1, total: 1, text: 'the network is up' });
+    return (await ask(this.paths.socket, { type: 'status' }))!;
   }
 
   /** The lab works without them, and the command that switches one on again needs a lab that is up. */
@@ -147,12 +143,7 @@ export class Lab {
 
   /** The machines that are there go on meanwhile. */
   private async add(spec: Spec, joining: LabMachine[], { report, signal }: UpOptions): Promise<LabStatus> {
-    const engine = await this.#engineOf(
-      spec.settings.backend,
-      spec.plan.machines,
-      report ?? (() => {}),
-      signal,
-    );
+    const engine = await this.#engineOf(spec.settings.backend, spec.plan.machines, report, signal);
     await this.makeMachines(spec, engine);
     const { withoutLeases } = spec.plan.network;
     const pc = { emulator: engine.emulator, firmware: spec.settings.firmware };
@@ -187,15 +178,11 @@ export class Lab {
 
   private async erase(): Promise<void> {
     const { machines, spec, logs, restoring, sshConfig, connect } = this.paths;
-    const lock = await takeLock(this.paths.disksLock, 'a saved state');
-    try {
-      for (const path of [restoring, machines, spec, logs, sshConfig, connect]) {
-        await rm(path, { recursive: true, force: true });
-      }
-      await this.clearUp();
-    } finally {
-      await lock.release();
+    await using _lock = await takeLock(this.paths.disksLock, 'a saved state');
+    for (const path of [restoring, machines, spec, logs, sshConfig, connect]) {
+      await rm(path, { recursive: true, force: true });
     }
+    await this.clearUp();
   }
 
   /** What a save or a restore that was killed has left. Wants a lock of theirs. */
@@ -207,17 +194,9 @@ export class Lab {
   /** For work on disks: no other such work goes on meanwhile, and no machine is switched on. */
   private async withDisks<T>(work: () => Promise<T>, report?: Report): Promise<T> {
     await mkdir(this.paths.root, { recursive: true, mode: 0o700 });
-    const up = await takeLock(this.paths.upLock, 'the lab', { report });
-    try {
-      const disks = await takeLock(this.paths.disksLock, 'a saved state');
-      try {
-        return await work();
-      } finally {
-        await disks.release();
-      }
-    } finally {
-      await up.release();
-    }
+    await using _up = await takeLock(this.paths.upLock, 'the lab', { report });
+    await using _disks = await takeLock(this.paths.disksLock, 'a saved state');
+    return await work();
   }
 
   async status(): Promise<LabStatus | { up: false }> {
@@ -237,22 +216,16 @@ export class Lab {
   /** To switch on is refused while disks are being saved or restored. */
   async power(name: string, action: Action): Promise<void> {
     const starts = (action === 'on' || action === 'reset') && existsSync(this.paths.root);
-    const lock = starts ? await this.shareDisks(name, action) : undefined;
-    try {
-      await ask(this.paths.socket, { type: 'power', name, action });
-    } finally {
-      await lock?.release();
-    }
+    await using _lock = starts ? await this.shareDisks(name, action) : undefined;
+    await ask(this.paths.socket, { type: 'power', name, action });
   }
 
   private async shareDisks(name: string, action: Action): Promise<Lock> {
-    const limit = Date.now() + DISKS_PATIENCE_MS;
-    for (;;) {
-      const lock = await shareLock(this.paths.disksLock);
-      if (lock) return lock;
-      if (Date.now() > limit) break;
-      await sleep(100);
-    }
+    const lock = await until(() => shareLock(this.paths.disksLock), {
+      timeout: DISKS_PATIENCE_MS,
+      pause: 100,
+    });
+    if (lock) return lock;
     throw new KfsError('refused', `${name} stays off while the lab's disks are being saved or restored`, {
       next: `try again after that: kfs lab power ${name} ${action}`,
     });
@@ -261,7 +234,7 @@ export class Lab {
   /** Socket of a machine's serial console: throws when the lab is not up, or has no such machine. */
   async consoleOf(name: string): Promise<string> {
     const status = await this.status();
-    if (!status.up) throw new KfsError('lab-failed', "the lab isn't up", { next: 'kfs lab up' });
+    if (!status.up) throw notUp();
     const names = status.machines.map(machine => machine.name);
     if (names.includes(name)) return machinePaths(this.paths, name).console;
     throw new KfsError('usage', `the lab has no machine ${name}`, {
@@ -272,7 +245,7 @@ export class Lab {
   /** Plugs a stick (an image file) into a machine, or pulls it out when none is named. */
   async stick(name: string, file?: string): Promise<void> {
     if (file) await refuseNoStick(name, resolve(file), 'usage');
-    await ask(this.paths.socket, { type: 'stick', name, ...(file ? { file: resolve(file) } : {}) });
+    await ask(this.paths.socket, { type: 'stick', name, file: file ? resolve(file) : undefined });
   }
 
   /** Resolves when the machine has switched itself off. */
@@ -289,7 +262,7 @@ export class Lab {
   async insidePid(): Promise<string> {
     const pid = await keeperPid(this.paths);
     if (pid) return pid;
-    throw new KfsError('lab-failed', "the lab isn't up", { next: 'kfs lab up' });
+    throw notUp();
   }
 
   /** Empties the disks of a machine that is off: as from the factory. */

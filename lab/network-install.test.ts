@@ -2,7 +2,6 @@
  * The book's own image, installed over the network: by the commands that a reader types, on a machine that starts
  * nothing but what `kfs install boot` has made.
  */
-
 import assert from 'node:assert/strict';
 import { rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -31,11 +31,7 @@ export function probe(): Finding[] {
 export async function requireHost(): Promise<void> {
   const bad = probe().find(finding => finding.needed && !finding.ok);
   if (!bad) return;
-  throw new KfsError(
-    'host-unsupported',
-    `this host can't run a lab: ${bad.why}`,
-    bad.next ? { next: bad.next } : {},
-  );
+  throw new KfsError('host-unsupported', `this host can't run a lab: ${bad.why}`, { next: bad.next });
 }
 
 function architecture(): Finding {

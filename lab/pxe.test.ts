@@ -3,7 +3,6 @@
  * The network is before the disk in its boot order, so that only the workstation's silence keeps it from a second
  * installation.
  */
-
 import assert from 'node:assert/strict';
 import { describe, type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';

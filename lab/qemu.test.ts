@@ -1,5 +1,4 @@
 /** The other backend: a PC whose firmware starts the very disk that User-mode Linux machines have. */
-
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { FIRMWARES } from './spec.ts';

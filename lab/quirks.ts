@@ -1,24 +1,26 @@
+import { z } from 'zod';
 import { KfsError } from '../base/errors.ts';
 
-export interface Quirks {
+export const quirksSchema = z.object({
   /** Network cards; behind all but the first nobody answers. QEMU only. */
-  cards?: number | undefined;
+  cards: z.number().optional(),
   /** Bytes of a sector of the system disk. QEMU only. */
-  sectors?: number | undefined;
+  sectors: z.number().optional(),
   /** Hours by which the clock is wrong when a machine is switched on. QEMU only. */
-  clock?: number | undefined;
+  clock: z.number().optional(),
   /** The firmware tries the network before the disk, as many machines do when they are new. QEMU only. */
-  networkFirst?: boolean | undefined;
+  networkFirst: z.boolean().optional(),
+  /** Minutes for which the router lends an address. */
+  lease: z.number().optional(),
   /**
    * Days by which the lab is ahead of this computer: its router tells that time, and its machines start with it. What a
    * saved lab has on its disks is then so much older.
    */
-  later?: number | undefined;
-  /** Minutes for which the router lends an address. */
-  lease?: number | undefined;
+  later: z.number().optional(),
   /** File of one more disk, behind those of the plan, with what is on it. */
-  other?: string | undefined;
-}
+  other: z.string().optional(),
+});
+export type Quirks = z.infer<typeof quirksSchema>;
 
 /** A kernel that is a program has one card, and the host's clock. */
 export function refuseQuirks({ cards, sectors, clock, networkFirst }: Quirks, backend: string): void {

@@ -4,51 +4,22 @@ import { z } from 'zod';
 import { KfsError } from '../base/errors.ts';
 import { readJson } from '../base/json-file.ts';
 import type { Launch } from './keeper/protocol.ts';
+import { uplinkSchema } from './network/uplink.ts';
 import type { LabPaths } from './paths.ts';
-import { BACKENDS, FIRMWARES, type LabPlan, type LabSettings } from './spec.ts';
+import { type LabPlan, type LabSettings, machineSchema, networkSchema, settingsSchema } from './spec.ts';
 
 const text = z.string();
 
 const plan = z.looseObject({
-  network: z.looseObject({
-    domain: text,
-    subnet: text,
-    router: text,
-    workstation: text,
-    mirrorPort: z.number(),
-    hosts: z.record(text, text),
-    withoutLeases: z.boolean().optional(),
-  }),
-  machines: z.array(z.looseObject({ name: text, mac: text, address: text, disk: text, data: z.array(text) })),
+  network: networkSchema.loose(),
+  machines: z.array(machineSchema.loose()),
   clusterRanges: z.array(text).optional(),
 });
 
-const settings = z.looseObject({
-  backend: z.enum(BACKENDS),
-  firmware: z.enum(FIRMWARES),
-  memory: z.number(),
-  disk: z.number(),
-  data: z.number(),
-  image: text.optional(),
-  mirror: text.optional(),
-  cards: z.number().optional(),
-  sectors: z.number().optional(),
-  clock: z.number().optional(),
-  networkFirst: z.boolean().optional(),
-  lease: z.number().optional(),
-  later: z.number().optional(),
-  other: text.optional(),
-});
-
-const spec = z.object({ plan, settings });
+const spec = z.object({ plan, settings: settingsSchema.loose() });
 
 const launch = spec.extend({
-  uplink: z.object({
-    kind: z.enum(['slirp4netns', 'pasta', 'none']),
-    dns: text.optional(),
-    why: text.optional(),
-    closed: z.literal(true).optional(),
-  }),
+  uplink: uplinkSchema,
   kernel: z.object({ linux: text, release: text, modules: text }).optional(),
   emulator: z
     .object({ argv: z.array(text), env: z.record(text, text), ovmf: text, kvm: z.boolean() })

@@ -1,5 +1,4 @@
 /** A server of the household in a lab whose machine stays off. */
-
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { execa } from 'execa';

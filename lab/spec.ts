@@ -8,33 +8,35 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { KfsError } from '../base/errors.ts';
 import { type Model, modelDisk, modelOf } from './models.ts';
-import type { Quirks } from './quirks.ts';
+import { quirksSchema } from './quirks.ts';
 
-export interface LabMachine {
-  name: string;
-  mac: string;
-  address: string;
+export const machineSchema = z.object({
+  name: z.string(),
+  mac: z.string(),
+  address: z.string(),
   /** System disk as the machine sees it. */
-  disk: string;
+  disk: z.string(),
   /** Data disks as the machine sees them. */
-  data: string[];
+  data: z.array(z.string()),
   /** Ceph gets a part of the system disk. */
-  osd?: boolean;
-}
+  osd: z.boolean().optional(),
+});
+export type LabMachine = z.infer<typeof machineSchema>;
 
-export interface LabNetwork {
-  domain: string;
+export const networkSchema = z.object({
+  domain: z.string(),
   /** CIDR. */
-  subnet: string;
-  router: string;
-  workstation: string;
+  subnet: z.string(),
+  router: z.string(),
+  workstation: z.string(),
   /** Port of the mirror at the workstation's address. */
-  mirrorPort: number;
+  mirrorPort: z.number(),
   /** Names besides the machines' own: name to address. */
-  hosts: Record<string, string>;
+  hosts: z.record(z.string(), z.string()),
   /** The machines assign the network's addresses, so that the router doesn't. */
-  withoutLeases?: boolean;
-}
+  withoutLeases: z.boolean().optional(),
+});
+export type LabNetwork = z.infer<typeof networkSchema>;
 
 export interface LabPlan {
   network: LabNetwork;
@@ -51,19 +53,21 @@ export const FIRMWARES = ['bios', 'uefi', 'secure-boot'] as const;
 export type Firmware = (typeof FIRMWARES)[number];
 
 /** What the lab decides and the plan does not say. */
-export interface LabSettings extends Quirks {
-  backend: Backend;
-  firmware: Firmware;
+export const settingsSchema = z.object({
+  backend: z.enum(BACKENDS),
+  firmware: z.enum(FIRMWARES),
   /** Memory of each machine, in MiB. */
-  memory: number;
+  memory: z.number(),
   /** Size of system and data disks, in GiB; the files are sparse. */
-  disk: number;
-  data: number;
+  disk: z.number(),
+  data: z.number(),
   /** Folder with `boot.json`: what a machine with an empty disk boots. */
-  image?: string;
+  image: z.string().optional(),
   /** Folder that is served at the workstation's address: the mirror. */
-  mirror?: string;
-}
+  mirror: z.string().optional(),
+  ...quirksSchema.shape,
+});
+export type LabSettings = z.infer<typeof settingsSchema>;
 
 export const DEFAULTS: LabSettings = { backend: 'uml', firmware: 'bios', memory: 2560, disk: 32, data: 10 };
 

@@ -2,7 +2,6 @@
  * A machine that the plan doesn't have: it describes itself, gets the next name and address, and installs itself. The
  * steps that make its config are the book's, so those that they depend on are run first.
  */
-
 import assert from 'node:assert/strict';
 import { stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -113,13 +113,9 @@ test('a build that differs from what is pinned names the file and stops', async 
   });
   const one = await sha256(join(buildFolder(component), 'one'));
   writeFileSync(pins, `${one}  sample/1.2.3/amd64/one\n${zeros}  sample/1.2.3/amd64/two\n`);
-  await assert.rejects(buildAll([component], options), (error: KfsError) => {
-    assert.match(
-      error.message,
-      new RegExp(`^sample/1.2.3/amd64/two was built as [0-9a-f]{64}, but ${zeros} is pinned$`),
-    );
-    assert.match(error.next ?? '', /don't use this build/);
-    return true;
+  await assert.rejects(buildAll([component], options), {
+    message: new RegExp(`^sample/1.2.3/amd64/two was built as [0-9a-f]{64}, but ${zeros} is pinned$`),
+    next: /don't use this build/,
   });
   const [{ sums } = assert.fail()] = await buildAll([component], { ...options, unpinned: true });
   assert.equal(sums.one, one);

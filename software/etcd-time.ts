@@ -1,5 +1,5 @@
 /** How long etcd takes to build: the unit in which the book counts time, as others count in builds of their compiler. */
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { KfsError } from '../base/errors.ts';
@@ -16,16 +16,12 @@ export async function etcdBuildTime(): Promise<number> {
     });
   const builder = await ensureBuilder();
   await buildComponent(etcd, { builder: async () => builder });
-  const folder = await mkdtemp(join(tmpdir(), 'kfs-etcd-time-'));
-  try {
-    const begun = performance.now();
-    await buildComponent(etcd, {
-      builder: async () => builder,
-      folder: join(folder, 'out'),
-      goCache: join(folder, 'go-build'),
-    });
-    return Math.round(performance.now() - begun);
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+  await using folder = await mkdtempDisposable(join(tmpdir(), 'kfs-etcd-time-'));
+  const begun = performance.now();
+  await buildComponent(etcd, {
+    builder: async () => builder,
+    folder: join(folder.path, 'out'),
+    goCache: join(folder.path, 'go-build'),
+  });
+  return Math.round(performance.now() - begun);
 }

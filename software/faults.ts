@@ -4,7 +4,7 @@
  */
 
 import { existsSync } from 'node:fs';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtempDisposable, readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { count } from '../base/words.ts';
@@ -59,32 +59,28 @@ export async function knownFaults(components: Component[], builder: Builder): Pr
     what: 'fetching the vulnerability database',
   });
   const { Dir: folder, Version: version } = JSON.parse(asked) as { Dir: string; Version: string };
-  const out = await mkdtemp(join(tmpdir(), 'kfs-faults-'));
-  try {
-    const programs = built.flatMap(one => programsOf(one).map(file => `${one.name}/${file}`));
-    await runWithGo(builder, ['sh', '-c', LOOK, 'sh', join(folder, 'data/osv'), ...programs], {
-      binds: [
-        { from: join(import.meta.dirname, 'govulncheck'), to: '/src' },
-        { from: out, to: '/out' },
-        ...built.map(one => ({ from: buildFolder(one), to: `/tmp/built/${one.name}` })),
-      ],
-      cwd: '/src',
-      what: 'searching the builds for known vulnerabilities',
-    });
-    const found = (component: Component) =>
-      programsOf(component).map(async program => ({
-        program,
-        faults: parseFaults(await readFile(join(out, `${component.name}.${program}`), 'utf8')),
-      }));
-    const suspects = built.map(async component => ({
-      name: component.name,
-      version: component.version,
-      faults: byFault(await Promise.all(found(component))),
+  await using out = await mkdtempDisposable(join(tmpdir(), 'kfs-faults-'));
+  const programs = built.flatMap(one => programsOf(one).map(file => `${one.name}/${file}`));
+  await runWithGo(builder, ['sh', '-c', LOOK, 'sh', join(folder, 'data/osv'), ...programs], {
+    binds: [
+      { from: join(import.meta.dirname, 'govulncheck'), to: '/src' },
+      { from: out.path, to: '/out' },
+      ...built.map(one => ({ from: buildFolder(one), to: `/tmp/built/${one.name}` })),
+    ],
+    cwd: '/src',
+    what: 'searching the builds for known vulnerabilities',
+  });
+  const found = (component: Component) =>
+    programsOf(component).map(async program => ({
+      program,
+      faults: parseFaults(await readFile(join(out.path, `${component.name}.${program}`), 'utf8')),
     }));
-    return { data: dayOf(version), components: await Promise.all(suspects) };
-  } finally {
-    await rm(out, { recursive: true, force: true });
-  }
+  const suspects = built.map(async component => ({
+    name: component.name,
+    version: component.version,
+    faults: byFault(await Promise.all(found(component))),
+  }));
+  return { data: dayOf(version), components: await Promise.all(suspects) };
 }
 
 /** `v0.0.0-20261105234957-e22db6528018` → `2026-11-05`. */

@@ -2,8 +2,7 @@
  * Container images from static files with crane: no daemon, the same digest each time. crane edits images in a
  * registry, so the registry that we build ourselves runs on the loopback while an image is made.
  */
-import { chmod, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
-import { createServer } from 'node:net';
+import { chmod, mkdir, mkdtemp, mkdtempDisposable, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -14,6 +13,7 @@ import { readJson } from '../base/json-file.ts';
 import { replaceFile } from '../base/replace-file.ts';
 import { run } from './builder/process.ts';
 import type { Image } from './image-list.ts';
+import { freePort } from './listen.ts';
 import { filesBelow } from './place.ts';
 
 export interface ImageTools {
@@ -55,37 +55,33 @@ export async function makeImage(
   layout: string,
   tools: ImageTools,
 ): Promise<void> {
-  const folder = await mkdtemp(join(tmpdir(), 'kfs-image-'));
+  await using folder = await mkdtempDisposable(join(tmpdir(), 'kfs-image-'));
   const reference = `${address}/${image.name}:${image.version}`;
-  try {
-    const { '/': root, ...files } = sources;
-    const layer = await makeLayer(folder, files, image.names, tools.signal);
-    const crane = (...args: string[]) =>
-      run([tools.crane, ...args], { what: `making image ${image.name}`, signal: tools.signal });
-    await crane(
-      'append',
-      '--oci-empty-base',
-      '--platform=linux/amd64',
-      ...(root ? ['--new_layer', root] : []),
-      '--new_layer',
-      layer,
-      '--new_tag',
-      reference,
-    );
-    const settings = [
-      `--entrypoint=${image.entrypoint.join(',')}`,
-      ...(image.command ? [`--cmd=${image.command.join(',')}`] : []),
-      `--user=${image.user}`,
-      '--set-platform=linux/amd64',
-    ];
-    await crane('mutate', reference, ...settings, '--tag', reference);
-    await mkdir(dirname(layout), { recursive: true });
-    await crane('pull', '--format=oci', '--platform=linux/amd64', reference, layout);
-    await nameInLayout(layout, image.version);
-    for (const file of await filesBelow(layout)) await chmod(join(layout, file), 0o644);
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+  const { '/': root, ...files } = sources;
+  const layer = await makeLayer(folder.path, files, image.names, tools.signal);
+  const crane = (...args: string[]) =>
+    run([tools.crane, ...args], { what: `making image ${image.name}`, signal: tools.signal });
+  await crane(
+    'append',
+    '--oci-empty-base',
+    '--platform=linux/amd64',
+    ...(root ? ['--new_layer', root] : []),
+    '--new_layer',
+    layer,
+    '--new_tag',
+    reference,
+  );
+  const settings = [
+    `--entrypoint=${image.entrypoint.join(',')}`,
+    ...(image.command ? [`--cmd=${image.command.join(',')}`] : []),
+    `--user=${image.user}`,
+    '--set-platform=linux/amd64',
+  ];
+  await crane('mutate', reference, ...settings, '--tag', reference);
+  await mkdir(dirname(layout), { recursive: true });
+  await crane('pull', '--format=oci', '--platform=linux/amd64', reference, layout);
+  await nameInLayout(layout, image.version);
+  for (const file of await filesBelow(layout)) await chmod(join(layout, file), 0o644);
 }
 
 /** Gives the one image of a layout its tag, so that those who import the layout need not ask which it is. */
@@ -140,16 +136,5 @@ async function answering(address: string, child: { exitCode: number | null }): P
   }
   throw new KfsError('software-invalid', "the registry that builds the images doesn't start", {
     next: 'kfs software verify registry',
-  });
-}
-
-function freePort(): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const server = createServer();
-    server.once('error', reject);
-    server.listen(0, '127.0.0.1', () => {
-      const { port } = server.address() as { port: number };
-      server.close(() => resolve(port));
-    });
   });
 }

@@ -1,5 +1,5 @@
 /** Begins to listen, or says why it cannot and what to do; ends without waiting for whoever is connected. */
-import type { Server } from 'node:http';
+import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { KfsError } from '../base/errors.ts';
 
@@ -33,4 +33,11 @@ export function listen(server: Server, address: string, port: number): Promise<L
       resolve({ port: (server.address() as AddressInfo).port, close });
     });
   });
+}
+
+/** A port of the loopback that was free a moment ago, for a program that can't be asked which one it got. */
+export async function freePort(): Promise<number> {
+  const { port, close } = await listen(createServer(), '127.0.0.1', 0);
+  await close();
+  return port;
 }

@@ -131,12 +131,8 @@ function toolsOf(components: Component[]): { crane: string; registry: string } {
 /** One at a time: two would trip over each other's files. */
 async function locked<T>(mirror: string, options: WaitOptions, work: () => Promise<T>): Promise<T> {
   await mkdir(mirror, { recursive: true });
-  const lock = await takeLock(join(mirror, '.lock'), 'the mirror', options);
-  try {
-    return await work();
-  } finally {
-    await lock.release();
-  }
+  await using _lock = await takeLock(join(mirror, '.lock'), 'the mirror', options);
+  return await work();
 }
 
 /** Of every file in the mirror, without reading those that are `known`. */

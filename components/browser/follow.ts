@@ -2,7 +2,6 @@
  * Following one output by offset, over every loss of the connection: what was shown is acknowledged, what is
  * new is asked for from the last byte on. It starts nothing, ever.
  */
-
 import type { Question, Replies } from '../../cluster/services/messages.ts';
 import { MAX_INPUT } from '../../runner/protocol/frames.ts';
 import { ACK_EVERY, type ClientMessage, type Size } from '../../runner/protocol/messages.ts';

@@ -1,5 +1,4 @@
 /** 100 MB of output: a step's through journal and page, and a terminal's through the page, beside WeTTY's. */
-
 import assert from 'node:assert/strict';
 import { hash } from 'node:crypto';
 import { cannotRunSshd } from '../../runner/machine/testing/sshd.ts';

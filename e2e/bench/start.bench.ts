@@ -1,5 +1,4 @@
 /** How soon `kfs` answers, beside a Node that does nothing. The book's pages are built before it is measured. */
-
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { CHECKOUT } from '../../runner/state.ts';

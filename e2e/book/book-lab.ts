@@ -1,5 +1,4 @@
 /** A book on a machine of the lab, in a state directory of its own: for suites that treat it badly and look after. */
-
 import { execFile, spawn } from 'node:child_process';
 import { appendFileSync, closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,4 @@
 /** A machine dies long after it has joined, and a blank one takes its name. */
-
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { statePaths } from '../../runner/state.ts';

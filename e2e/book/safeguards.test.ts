@@ -1,5 +1,4 @@
 /** The book's own files and filters that keep a cluster safe, run with the real programs but without a machine. */
-
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

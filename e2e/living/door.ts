@@ -1,3 +1,7 @@
+/**
+ * For `onMachine`: the chapter "Your applications" with a real API server and Traefik. There is no kubelet, so these
+ * scripts start the programs that the pods would run, with their arguments and their rights.
+ */
 import { dirname } from 'node:path';
 import { CHECKOUT } from '../../runner/state.ts';
 import { builtFile } from '../../software/built-file.ts';

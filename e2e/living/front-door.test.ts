@@ -1,5 +1,4 @@
 /** The steps of the chapter "Your applications" with a real API server, Helm, and Traefik. */
-
 import assert from 'node:assert/strict';
 import { dirname } from 'node:path';
 import { test } from 'node:test';

@@ -1,5 +1,4 @@
 /** What Flux may change and delete, with a real API server. */
-
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { check, run, withApi } from './door.ts';

@@ -1,5 +1,5 @@
 /** Slow: a backup becomes a cluster, first in a rehearsal, and then for real. */
-import { copyFileSync, globSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { copyFileSync, globSync, mkdtempDisposableSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { labRepository } from '../../cluster/in-lab/servers.ts';
@@ -61,17 +61,13 @@ async function rehearse(cluster: TestCluster): Promise<string[]> {
 export async function loseEverything(cluster: TestCluster): Promise<void> {
   const { paths } = cluster.lab;
   const repository = repositoryOf(paths);
-  const paper = mkdtempSync(join(tmpdir(), 'kfs-paper-'));
-  try {
-    copyFileSync(join(paths.root, 'away/paper/passphrase'), join(paper, 'keys'));
-    await cluster.kfs('lab', 'down', '--erase');
-    // The lab's directory now has only its servers, which stand for another house.
-    for (const name of readdirSync(paths.root).filter(entry => entry !== 'lab'))
-      rmSync(join(paths.root, name), { recursive: true });
-    await cluster.kfs('restore', 'workstation', repository, `--passphrase-file=${paper}/keys`);
-  } finally {
-    rmSync(paper, { recursive: true });
-  }
+  using paper = mkdtempDisposableSync(join(tmpdir(), 'kfs-paper-'));
+  copyFileSync(join(paths.root, 'away/paper/passphrase'), join(paper.path, 'keys'));
+  await cluster.kfs('lab', 'down', '--erase');
+  // The lab's directory now has only its servers, which stand for another house.
+  for (const name of readdirSync(paths.root).filter(entry => entry !== 'lab'))
+    rmSync(join(paths.root, name), { recursive: true });
+  await cluster.kfs('restore', 'workstation', repository, `--passphrase-file=${paper.path}/keys`);
 }
 
 async function restoreEverything(cluster: TestCluster): Promise<string[]> {

@@ -1,5 +1,4 @@
 /** The admission policy for routes outside the sites' namespaces, with a real API server. */
-
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { check, run, withApi } from './door.ts';

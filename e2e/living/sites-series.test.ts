@@ -1,3 +1,4 @@
+/** The steps that switch the sites' certificate as the years pass, with a real API server and Traefik. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { check, DOOR, run, withApi } from './door.ts';

@@ -1,5 +1,5 @@
 /** A reader who has imported the anchor into Chromium, and opens the lab's sites through the port on loopback. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -24,18 +24,14 @@ export async function atSite<T>(
 ): Promise<T> {
   const { door, domain: own } = await openDoor(paths);
   const { domain, roots } = zone ?? { domain: own, roots: 'services/anchor.crt' };
-  const home = mkdtempSync(join(tmpdir(), 'kfs-visitor-'));
-  try {
-    if (trusts) await importRoots(home, join(paths.pki, roots));
-    await using browser = await chromium.launch({
-      executablePath: chromiumPath(),
-      args: [`--host-resolver-rules=MAP *.${domain} ${door}, MAP * ~NOTFOUND`, '--no-proxy-server'],
-      env: { HOME: home, PATH: process.env.PATH ?? '' },
-    });
-    return await visit(await browser.newPage({ baseURL: `https://${site}.${domain}`, ...options }));
-  } finally {
-    rmSync(home, { recursive: true, force: true });
-  }
+  using home = mkdtempDisposableSync(join(tmpdir(), 'kfs-visitor-'));
+  if (trusts) await importRoots(home.path, join(paths.pki, roots));
+  await using browser = await chromium.launch({
+    executablePath: chromiumPath(),
+    args: [`--host-resolver-rules=MAP *.${domain} ${door}, MAP * ~NOTFOUND`, '--no-proxy-server'],
+    env: { HOME: home.path, PATH: process.env.PATH ?? '' },
+  });
+  return await visit(await browser.newPage({ baseURL: `https://${site}.${domain}`, ...options }));
 }
 
 export const loggedIn = <T>(

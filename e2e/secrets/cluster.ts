@@ -1,5 +1,4 @@
 /** The data of the cluster's Secrets, as far as it is secret. */
-
 import { join } from 'node:path';
 import { execa } from 'execa';
 import type { StatePaths } from '../../runner/state.ts';

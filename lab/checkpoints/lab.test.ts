@@ -1,5 +1,4 @@
 /** Machines that are saved while they run, and put back. */
-
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';

@@ -103,7 +103,7 @@ export class CheckpointStore {
         const checkpoint: Checkpoint = { savedAt: Date.now(), trees, linked };
         replaceFile(join(draft, 'about.json'), JSON.stringify(about));
         replaceFile(join(draft, 'state.json'), JSON.stringify(checkpoint), 0o600);
-        await rm(join(this.#dir, name), { recursive: true, force: true });
+        await this.#drop(name);
         await rename(draft, join(this.#dir, name));
         flush(this.#dir);
       } catch (error) {
@@ -150,9 +150,13 @@ export class CheckpointStore {
 
   async remove(name: string): Promise<void> {
     await this.#locked(async blocks => {
-      await rm(join(this.#dir, name), { recursive: true, force: true });
+      await this.#drop(name);
       await this.#shrink(blocks, this.#limit);
     });
+  }
+
+  #drop(name: string): Promise<void> {
+    return rm(join(this.#dir, name), { recursive: true, force: true });
   }
 
   #read(name: string): Checkpoint | undefined {
@@ -163,8 +167,7 @@ export class CheckpointStore {
   async #removeUsersOf(block: string): Promise<void> {
     for (const name of await this.#all()) {
       const checkpoint = this.#read(name);
-      if (checkpoint && blocksOf(checkpoint).includes(block))
-        await rm(join(this.#dir, name), { recursive: true, force: true });
+      if (checkpoint && blocksOf(checkpoint).includes(block)) await this.#drop(name);
     }
   }
 
@@ -172,17 +175,13 @@ export class CheckpointStore {
   async #removeDrafts(blocks: Blocks): Promise<void> {
     const drafts = (await readdir(this.#dir)).filter(name => /^\..*\.draft$/.test(name));
     if (drafts.length > 0) await this.#shrink(blocks, this.#limit);
-    for (const name of drafts) await rm(join(this.#dir, name), { recursive: true, force: true });
+    for (const name of drafts) await this.#drop(name);
   }
 
   async #locked<T>(work: (blocks: Blocks) => Promise<T>): Promise<T> {
     await mkdir(this.#dir, { recursive: true, mode: 0o700 });
-    const lock = await takeLock(join(this.#dir, '.lock'), 'a saved state');
-    try {
-      return await work(await Blocks.open(join(this.#dir, '.blocks'), this.#spare));
-    } finally {
-      await lock.release();
-    }
+    await using _lock = await takeLock(join(this.#dir, '.lock'), 'a saved state');
+    return await work(await Blocks.open(join(this.#dir, '.blocks'), this.#spare));
   }
 
   /** The least recently used first. */
@@ -215,13 +214,13 @@ export class CheckpointStore {
     for (const name of (await this.#all()).reverse()) {
       const checkpoint = this.#read(name);
       if (!checkpoint) {
-        await rm(join(this.#dir, name), { recursive: true, force: true });
+        await this.#drop(name);
         continue;
       }
       const own = blocksOf(checkpoint).filter(block => !wanted.has(block));
       total += own.reduce((sum, block) => sum + (sizes.get(block) ?? 0), 0);
       for (const path of checkpoint.linked) total += await newIn(join(this.#dir, name, path), files);
-      if (total > limit && wanted.size > 0) await rm(join(this.#dir, name), { recursive: true, force: true });
+      if (total > limit && wanted.size > 0) await this.#drop(name);
       else for (const block of own) wanted.add(block);
     }
     await blocks.retain(wanted);

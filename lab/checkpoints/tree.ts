@@ -60,7 +60,7 @@ async function storeFile(
   const extents = whole ? [{ from: 0, to: size }] : await extentsOf(file);
   const stored: [number, string][] = [];
   const numbers = blocksOf(extents);
-  const handle = await open(file);
+  await using handle = await open(file);
   const work = async () => {
     const buffer = Buffer.alloc(BLOCK);
     for (let next = numbers.next(); !next.done; next = numbers.next()) {
@@ -69,11 +69,7 @@ async function storeFile(
       if (!bytes.equals(ZEROS.subarray(0, bytesRead))) stored.push([next.value, await blocks.put(bytes)]);
     }
   };
-  try {
-    await inParallel(work);
-  } finally {
-    await handle.close();
-  }
+  await inParallel(work);
   return stored.sort(([a], [b]) => a - b);
 }
 
@@ -107,7 +103,7 @@ async function putFile(
   { size, mode, changed, blocks: listed }: Extract<Entry, { kind: 'file' }>,
   to: string,
 ): Promise<void> {
-  const handle = await open(to, 'wx', mode);
+  await using handle = await open(to, 'wx', mode);
   const next = listed.values();
   const work = async () => {
     for (const [number, name] of next) {
@@ -117,12 +113,8 @@ async function putFile(
         done += (await handle.write(block, done, block.length - done, number * BLOCK + done)).bytesWritten;
     }
   };
-  try {
-    await handle.truncate(size);
-    await inParallel(work);
-    await handle.chmod(mode);
-    if (changed !== undefined) await handle.utimes(changed / 1000, changed / 1000);
-  } finally {
-    await handle.close();
-  }
+  await handle.truncate(size);
+  await inParallel(work);
+  await handle.chmod(mode);
+  if (changed !== undefined) await handle.utimes(changed / 1000, changed / 1000);
 }

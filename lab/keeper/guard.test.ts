@@ -1,5 +1,4 @@
 /** The guard, with a keeper that only writes its process number. */
-
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';

@@ -19,6 +19,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { execa, execaSync, type Subprocess } from 'execa';
 import { KfsError } from '../../base/errors.ts';
 import { findProgram } from '../../base/host-packages.ts';
+import { until } from '../../base/until.ts';
 import { serveMirror } from '../../software/serve.ts';
 import { Balance } from '../machine/balance.ts';
 import { firewallRules } from '../network/firewall.ts';
@@ -120,13 +121,9 @@ async function add({ machines: joining, withoutLeases, pc }: Request & { type: '
   launch.emulator = pc.emulator;
   settings.firmware = pc.firmware;
   const before = plan.machines.length;
-  joining.forEach((_, nth) => {
-    command(['ip', '-batch', '-'], `${tapBatch(before + nth)}\n`);
-  });
+  for (const nth of joining.keys()) command(['ip', '-batch', '-'], `${tapBatch(before + nth)}\n`);
   plan.machines.push(...joining);
-  joining.forEach((spec, nth) => {
-    putUp(spec, before + nth);
-  });
+  for (const [nth, spec] of joining.entries()) putUp(spec, before + nth);
   plan.network.withoutLeases = withoutLeases;
   await stopRouter();
   startRouter();
@@ -209,14 +206,10 @@ function plugStick(name: string, file?: string): void {
 
 async function waitForOff(name: string, timeoutMs: number): Promise<void> {
   const machine = machineOf(name);
-  const limit = Date.now() + timeoutMs;
-  while (machine.status().power !== 'off') {
-    if (Date.now() > limit) {
-      throw new KfsError('lab-failed', `${name} is still on after ${Math.round(timeoutMs / 1000)} s`, {
-        next: `see what the machine is doing: kfs lab console ${name}`,
-      });
-    }
-    await sleep(200);
+  if (!(await until(() => machine.status().power === 'off', { timeout: timeoutMs, pause: 200 }))) {
+    throw new KfsError('lab-failed', `${name} is still on after ${Math.round(timeoutMs / 1000)} s`, {
+      next: `see what the machine is doing: kfs lab console ${name}`,
+    });
   }
   const { ended } = machine.status();
   if (!ended) return;

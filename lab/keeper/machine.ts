@@ -61,14 +61,12 @@ export class RunningMachine {
   status(): MachineStatus {
     const { name, address, mac } = this.spec;
     return {
-      ...{
-        name,
-        address,
-        mac,
-        power: this.power,
-        since: this.since.toISOString(),
-        starts: this.starts.length,
-      },
+      name,
+      address,
+      mac,
+      power: this.power,
+      since: this.since.toISOString(),
+      starts: this.starts.length,
       ...(this.power !== 'off' && this.boot ? { from: this.boot.from } : {}),
       ...(this.child?.pid ? { pid: this.child.pid } : {}),
       ...(this.stick ? { stick: this.stick } : {}),
@@ -87,12 +85,8 @@ export class RunningMachine {
 
   /** Without its cable, the machine's card isn't in the router's switch and has no carrier. */
   async plugCable(plugged: boolean, blocked = false): Promise<void> {
-    const argv = [
-      'link',
-      'set',
-      tapName(this.index),
-      ...(plugged && !blocked ? ['master', BRIDGE] : ['nomaster']),
-    ];
+    const port = plugged && !blocked ? ['master', BRIDGE] : ['nomaster'];
+    const argv = ['link', 'set', tapName(this.index), ...port];
     const { failed, stderr } = execaSync(findProgram('ip')!, argv, { reject: false });
     if (failed)
       throw new KfsError('lab-failed', `the cable of ${this.spec.name}: ${stderr.trim()}`, {
@@ -215,11 +209,9 @@ export class RunningMachine {
 
   private async start(): Promise<void> {
     const { launch, files, spec } = this;
-    const disk = files.disk(0);
-    const stick = this.stick ? { stick: this.stick } : {};
-    const context = { machine: spec, network: launch.plan.network, disk, scratch: files.root, ...stick };
-    const image = launch.settings.image ? { image: launch.settings.image } : {};
-    this.boot = await decideBoot({ ...context, ...image, loader: this.backend === 'uml' });
+    const context = { machine: spec, network: launch.plan.network, disk: files.disk(0), scratch: files.root };
+    const { image } = launch.settings;
+    this.boot = await decideBoot({ ...context, stick: this.stick, image, loader: this.backend === 'uml' });
     if (!this.wanted) return; // the plug was pulled meanwhile
     const { argv, env } = this.commandLine(this.boot);
     const child = execa(argv[0]!, argv.slice(1), {
@@ -288,16 +280,14 @@ export class RunningMachine {
     const { launch, files, spec, paths } = this;
     const count = 1 + spec.data.length;
     const hardware: Hardware = {
-      ...{
-        name: spec.name,
-        mac: spec.mac,
-        tap: tapName(this.index),
-        router: launch.plan.network.router,
-        memory: launch.settings.memory,
-        run: paths.run,
-      },
+      name: spec.name,
+      mac: spec.mac,
+      tap: tapName(this.index),
+      router: launch.plan.network.router,
+      memory: launch.settings.memory,
+      run: paths.run,
       disks: Array.from({ length: count }, (_, index) => files.disk(index)),
-      ...(this.stick ? { stick: this.stick } : {}),
+      stick: this.stick,
       quirks: launch.settings,
     };
     if (this.backend === 'uml') {

@@ -110,10 +110,10 @@ export function ask(socketPath: string, request: Request): Promise<LabStatus | u
       if (!text.endsWith('\n')) return reject(notUp());
       const answer = JSON.parse(text) as Answer;
       if (answer.ok) return resolve(answer.status);
-      return reject(new KfsError(answer.code, answer.message, answer.next ? { next: answer.next } : {}));
+      return reject(new KfsError(answer.code, answer.message, { next: answer.next }));
     });
   });
 }
 
-const notUp = (cause?: unknown): KfsError =>
-  new KfsError('lab-failed', "the lab isn't up", { next: 'kfs lab up', ...(cause ? { cause } : {}) });
+export const notUp = (cause?: unknown): KfsError =>
+  new KfsError('lab-failed', "the lab isn't up", { next: 'kfs lab up', cause });

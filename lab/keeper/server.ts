@@ -42,5 +42,5 @@ function parse(line: string): Request {
 export function refusal(error: unknown): Answer {
   const message = error instanceof Error ? error.message : String(error);
   if (!(error instanceof KfsError)) return { ok: false, code: 'lab-failed', message };
-  return { ok: false, code: error.code, message, ...(error.next ? { next: error.next } : {}) };
+  return { ok: false, code: error.code, message, next: error.next };
 }

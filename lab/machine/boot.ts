@@ -122,11 +122,7 @@ function fill(args: string, { machine, network }: BootContext): string {
 
 /** No partition table and no boot sector: the first MiB is all zero. */
 export async function isBlank(disk: string): Promise<boolean> {
-  const handle = await open(disk, 'r');
-  try {
-    const { buffer, bytesRead } = await handle.read(Buffer.alloc(2 ** 20), 0, 2 ** 20, 0);
-    return buffer.subarray(0, bytesRead).every(byte => byte === 0);
-  } finally {
-    await handle.close();
-  }
+  await using handle = await open(disk, 'r');
+  const { buffer, bytesRead } = await handle.read(Buffer.alloc(2 ** 20), 0, 2 ** 20, 0);
+  return buffer.subarray(0, bytesRead).every(byte => byte === 0);
 }

@@ -1,5 +1,4 @@
 /** The real keeper, router, and uplink, without machines. The file starts itself again in an empty network namespace. */
-
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

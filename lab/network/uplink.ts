@@ -4,18 +4,20 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { z } from 'zod';
 import { findProgram } from '../../base/host-packages.ts';
 import type { LabPaths } from '../paths.ts';
 
-export interface Uplink {
-  kind: 'slirp4netns' | 'pasta' | 'none';
+export const uplinkSchema = z.object({
+  kind: z.enum(['slirp4netns', 'pasta', 'none']),
   /** Address of the name server that it offers inside. */
-  dns?: string;
+  dns: z.string().optional(),
   /** Shown when there is none. */
-  why?: string;
+  why: z.string().optional(),
   /** There is none because the user wants none. */
-  closed?: true;
-}
+  closed: z.literal(true).optional(),
+});
+export type Uplink = z.infer<typeof uplinkSchema>;
 
 /** slirp's own name server; pasta is told to answer at the same address. */
 export const UPLINK_DNS = '10.0.2.3';

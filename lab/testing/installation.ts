@@ -1,5 +1,4 @@
 /** What the tests that install a machine over the network share. */
-
 import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

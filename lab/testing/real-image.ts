@@ -1,5 +1,4 @@
 /** The book's own image on a machine of the lab, installed as a reader does it: from the stick, with a config of its own. */
-
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,5 +1,4 @@
 /** What the tests and the benchmark of the lab share. */
-
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,5 +1,4 @@
 /** What the patches promise, tried by small programs on a machine. */
-
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

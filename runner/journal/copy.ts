@@ -7,13 +7,11 @@ import { journalError, PATIENCE_MS, sqliteCode } from './sqlite-error.ts';
 
 /** The copy is a single file, which includes the events that are still in the write-ahead log. */
 export async function copyJournal(from: string, to: string): Promise<void> {
-  const db = new DatabaseSync(from, { timeout: PATIENCE_MS });
+  using db = new DatabaseSync(from, { timeout: PATIENCE_MS });
   try {
     await backup(db, to);
   } catch (error) {
     throw journalError(error, from);
-  } finally {
-    db.close();
   }
 }
 
@@ -37,9 +35,8 @@ export function problemOfCopy(copy: string, original: string): string | undefine
 
 /** Undefined if the file is damaged. */
 function eventsOf(file: string): Recorded[] | undefined {
-  let db: DatabaseSync | undefined;
   try {
-    db = new DatabaseSync(file, { timeout: PATIENCE_MS });
+    using db = new DatabaseSync(file, { timeout: PATIENCE_MS });
     if (db.prepare('PRAGMA integrity_check(1)').get()?.integrity_check !== 'ok') return undefined;
     assertNotNewer(db, file);
     db.exec('PRAGMA wal_checkpoint(TRUNCATE)');
@@ -51,7 +48,5 @@ function eventsOf(file: string): Recorded[] | undefined {
   } catch (error) {
     if (sqliteCode(error) === undefined && !(error instanceof SyntaxError)) throw error;
     return undefined;
-  } finally {
-    db?.close();
   }
 }

@@ -1,5 +1,4 @@
 /** Output of a job from an offset on, then how it ended; proves that the transcript is whole. */
-
 import { createHash, type Hash } from 'node:crypto';
 import { KfsError } from '../../base/errors.ts';
 import type { Carrier } from './carrier.ts';

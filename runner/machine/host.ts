@@ -1,5 +1,4 @@
 /** The `Machine` over any way to a host: each request is a channel to the supervisor there. */
-
 import type { Duplex } from 'node:stream';
 import { capture } from './capture.ts';
 import type { Carrier } from './carrier.ts';

@@ -1,5 +1,4 @@
 /** Apart from the other tests of stopping, because it needs sudo without a password. */
-
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { execa } from 'execa';

@@ -1,3 +1,4 @@
+/** The receiver's side of the protocol: what a page sends is parsed, never believed. Server only (zod). */
 import { z } from 'zod';
 import { decodeFrame, FRAME, MAX_INPUT } from './frames.ts';
 

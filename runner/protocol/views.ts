@@ -2,7 +2,6 @@
  * What the messages carry: the book, the plan and the runs as a page needs them. THIS FILE IS IMPORTED
  * IN BOTH SERVER- AND BROWSER-SIDE CODE: types and constants only.
  */
-
 import type { Condition, Page, Route, Step } from '../book/manifest.ts';
 import type { Cell, Outcome, RunMode } from '../events.ts';
 import type { Host } from '../plan.ts';

@@ -1,5 +1,4 @@
 /** The site for other people: the pages, and beside them the PDF and a way to get the runner. */
-
 import { existsSync, statSync } from 'node:fs';
 import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

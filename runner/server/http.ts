@@ -1,5 +1,4 @@
 /** Answers HTTP: headers first, then the few things that can be fetched, then the pages. GET and HEAD only. */
-
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { pipeline } from 'node:stream/promises';
 import { HELLO_PATH, RUNS_PATH, VERSION } from '../protocol/messages.ts';

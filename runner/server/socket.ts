@@ -1,5 +1,4 @@
 /** Accepts WebSockets: everything is decided on the raw request, before the upgrade. */
-
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';

@@ -13,7 +13,10 @@ beforeEach(t => {
 });
 
 const options = (make: (draft: string) => Promise<void>) => ({
-  ...{ path: join(folder, 'thing'), what: 'the thing', space: 1, make },
+  path: join(folder, 'thing'),
+  what: 'the thing',
+  space: 1,
+  make,
 });
 
 test('a thing is made once, also by two who want it at the same time', async () => {

@@ -5,7 +5,7 @@
 
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, open, readFile, rename, rm, statfs } from 'node:fs/promises';
+import { type FileHandle, mkdir, open, readFile, rename, rm, statfs } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execaSync } from 'execa';
@@ -59,26 +59,22 @@ export async function cached(options: Cached): Promise<string> {
   const changed = async () => (await options.changed?.(path)) ?? [];
   if (!fresh && existsSync(path) && (await changed()).length === 0) return path;
   await mkdir(dirname(path), { recursive: true });
-  const lock = await takeLock(`${path}.lock`, what, options);
-  try {
-    await endReplacing(path);
-    if (!fresh && existsSync(path)) {
-      const wrong = await changed();
-      if (wrong.length === 0) return path;
-      const text = `building ${what} again, because ${wrong.join(', ')} has changed since`;
-      options.report?.({ phase: 'damaged', done: 0, total: 1, text });
-      await discard(path);
-    }
-    await needSpace(dirname(path), options.space, what);
-    const draft = beside(path, 'draft');
-    if (existsSync(draft)) await discard(draft);
-    await options.make(draft);
-    options.signal?.throwIfAborted();
-    await replace(path, draft, discard);
-    return path;
-  } finally {
-    await lock.release();
+  await using _lock = await takeLock(`${path}.lock`, what, options);
+  await endReplacing(path);
+  if (!fresh && existsSync(path)) {
+    const wrong = await changed();
+    if (wrong.length === 0) return path;
+    const text = `building ${what} again, because ${wrong.join(', ')} has changed since`;
+    options.report?.({ phase: 'damaged', done: 0, total: 1, text });
+    await discard(path);
   }
+  await needSpace(dirname(path), options.space, what);
+  const draft = beside(path, 'draft');
+  if (existsSync(draft)) await discard(draft);
+  await options.make(draft);
+  options.signal?.throwIfAborted();
+  await replace(path, draft, discard);
+  return path;
 }
 
 const beside = (path: string, kind: 'draft' | 'old'): string =>
@@ -119,8 +115,13 @@ export async function needSpace(
   );
 }
 
-export interface Lock {
+export interface Lock extends AsyncDisposable {
   release(): Promise<void>;
+}
+
+function lockOn(handle: FileHandle): Lock {
+  const release = () => handle.close();
+  return { release, [Symbol.asyncDispose]: release };
 }
 
 /**
@@ -144,7 +145,7 @@ export async function takeLock(
         });
       await sleep(300, undefined, { signal: options.signal });
     }
-    return { release: () => handle.close() };
+    return lockOn(handle);
   } catch (error) {
     await handle.close();
     throw error;
@@ -154,7 +155,7 @@ export async function takeLock(
 /** The same lock, shared with others who share it: undefined at once while somebody has it for himself. */
 export async function shareLock(file: string): Promise<Lock | undefined> {
   const handle = await open(file, 'a+'); // NFS wants a lock's file open for reading, too
-  if (holds(handle.fd, '--shared')) return { release: () => handle.close() };
+  if (holds(handle.fd, '--shared')) return lockOn(handle);
   await handle.close();
   return undefined;
 }

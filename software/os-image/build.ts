@@ -14,7 +14,8 @@ import { discard } from '../builder/discard.ts';
 import { debianMirror, explainSecurityArchive, imageSources } from '../builder/mirror.ts';
 import { fetchPublished } from '../published/fetch.ts';
 import { isFetched } from '../published/list.ts';
-import { changedImageFiles, listDigests } from './digests.ts';
+import { changedFiles } from '../sums.ts';
+import { listDigests } from './digests.ts';
 import { ensureLoaders } from './loaders.ts';
 
 /** The date of every file that has none of its own: the image does not depend on the day it is made. */
@@ -53,7 +54,7 @@ export async function ensureImage({
     what: 'the operating-system image',
     report,
     signal,
-    changed: changedImageFiles,
+    changed: changedFiles,
     discard,
   };
   if (forLab && !fresh && (await fetchPublished({ ...wanted, phase: 'image' }))) return path;
@@ -75,7 +76,7 @@ export async function madeImage(only?: readonly string[]): Promise<string> {
   const path = imageFolder();
   if (!existsSync(path))
     throw new KfsError('image-failed', "the image isn't built yet", { next: 'kfs image build' });
-  const changed = await changedImageFiles(path, only);
+  const changed = await changedFiles(path, only);
   if (changed.length === 0) return path;
   const message = `the image has changed since it was built: ${changed.join(', ')}`;
   throw new KfsError('image-failed', message, { next: 'build the image again: kfs image build' });

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { replaceFile } from '../../base/replace-file.ts';
-import { changedFiles, formatSums, readSums, type Sums, sumsOf } from '../sums.ts';
+import { formatSums, readSums, type Sums, sumsOf } from '../sums.ts';
 
 /** What of the image goes into the mirror. */
 const PLACED = [
@@ -24,10 +24,6 @@ const listOf = (folder: string): string => join(folder, 'SHA256SUMS');
 /** Writes the list of a new image. */
 export const listDigests = async (folder: string): Promise<void> =>
   replaceFile(listOf(folder), formatSums(await sumsOf(folder, ALL)));
-
-/** Files of the image, all or `only` some, that are missing or not what they were when it was made. */
-export const changedImageFiles = (folder: string, only?: readonly string[]): Promise<string[]> =>
-  changedFiles(folder, only);
 
 /** As they were when the image was made: of the files that go into the mirror. */
 export async function placedSums(folder: string): Promise<Sums> {

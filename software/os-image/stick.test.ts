@@ -1,5 +1,4 @@
 /** A stick is made in the real builder, of a small image, and read back; then it is spoilt. */
-
 import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
 import { copyFileSync, openSync, readFileSync, statSync, writeFileSync, writeSync } from 'node:fs';

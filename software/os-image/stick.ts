@@ -68,15 +68,11 @@ async function make(purpose: 'install' | 'report', options: StickOptions): Promi
     }
     tell(10, `for ${machines.map(({ name }) => name).join(', ') || 'any machine'}`);
     const binds = [
-      ...[
-        { from: import.meta.dirname, to: '/src' },
-        { from: image, to: '/image' },
-      ],
-      ...[
-        { from: configs, to: '/machines' },
-        { from: draft, to: '/out' },
-        { from: await ensureLoaders(report, signal), to: '/loaders' },
-      ],
+      { from: import.meta.dirname, to: '/src' },
+      { from: image, to: '/image' },
+      { from: configs, to: '/machines' },
+      { from: draft, to: '/out' },
+      { from: await ensureLoaders(report, signal), to: '/loaders' },
     ];
     await builder.run(['bash', '/src/stick.sh', purpose], {
       binds,

@@ -1,5 +1,4 @@
 /** A folder for a test that is gone afterwards, with a cache of its own in it. */
-
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { tempFolder } from '../../base/testing/temp-folder.ts';

@@ -1,5 +1,4 @@
 /** Starts the rig and an sshd behind it, in a temporary folder; ends and removes both. */
-
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';

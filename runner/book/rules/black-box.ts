@@ -82,9 +82,8 @@ function scriptOperand({ name, args }: Program): string | undefined {
 }
 
 function isOnPage(path: string, { parsed }: CompiledChapter): boolean {
-  const name = path.split('/').at(-1) ?? path;
   const titles = parsed.fences.map(fence => /title=["']?([^"'\s]+)/.exec(fence.meta)?.[1] ?? '');
-  return [...titles, ...parsed.links.map(link => link.url)].some(one => one.split('/').at(-1) === name);
+  return [...titles, ...parsed.links.map(link => link.url)].some(one => baseName(one) === baseName(path));
 }
 
 const baseName = (path: string): string => path.split('/').at(-1) ?? path;

@@ -25,15 +25,13 @@ export function earlyEnd({ script, at }: StepText): Finding[] {
       const program = programOf(command);
       const stops = STOPS[program?.name ?? ''];
       if (!program || !stops?.how(program)) return [];
-      return [
-        {
-          place: at(command.at),
-          rule: 'early-end',
-          what: `\`${program.name}\` can stop reading before the previous command has written everything`,
-          why: 'SIGPIPE would then sometimes end the previous command, and the step would fail at random',
-          mend: stops.mend,
-        },
-      ];
+      return {
+        place: at(command.at),
+        rule: 'early-end',
+        what: `\`${program.name}\` can stop reading before the previous command has written everything`,
+        why: 'SIGPIPE would then sometimes end the previous command, and the step would fail at random',
+        mend: stops.mend,
+      };
     }),
   );
 }

@@ -17,18 +17,16 @@ export function exitOrSet({ script, at }: StepText): Finding[] {
   return [...inThisShell(script, false)].flatMap(({ command, inFunction }) => {
     const name = Object.keys(FORBIDDEN).find(one => one === programOf(command)?.name);
     if (!name || (name === 'return' && inFunction)) return [];
-    return [
-      {
-        place: at(command.at),
-        rule: 'exit-or-set',
-        what: `\`${name}\` in a step`,
-        why: FORBIDDEN[name] as string,
-        mend:
-          name === 'set' || name === 'shopt'
-            ? 'remove it'
-            : 'let a command fail instead, or use a subshell ( … )',
-      },
-    ];
+    return {
+      place: at(command.at),
+      rule: 'exit-or-set',
+      what: `\`${name}\` in a step`,
+      why: FORBIDDEN[name] as string,
+      mend:
+        name === 'set' || name === 'shopt'
+          ? 'remove it'
+          : 'let a command fail instead, or use a subshell ( … )',
+    };
   });
 }
 

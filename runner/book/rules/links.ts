@@ -54,24 +54,19 @@ function linkProblem(
   return page && anchor !== undefined ? anchorProblem(page, anchor, site) : null;
 }
 
-function anchorProblem(page: CompiledChapter, anchor: string, site: Site): Problem | null {
-  const {
-    parsed,
-    page: { slug },
-    steps,
-  } = page;
+function anchorProblem({ parsed, page, steps }: CompiledChapter, anchor: string, site: Site): Problem | null {
   if (!isRead(parsed)) return null;
   const anchors = [
     '_top',
     ...parsed.headings.map(heading => heading.anchor),
     ...parsed.ids,
     ...steps.map(step => `step-${step.id}`),
-    ...(site.anchors[slug] ?? []),
+    ...(site.anchors[page.slug] ?? []),
   ];
   if (anchor === '') return { what: 'has an empty anchor', mend: 'add an anchor, or remove the #' };
   if (anchors.includes(decodeURIComponent(anchor))) return null;
   return {
-    what: `names an anchor that doesn't exist on /${slug}/`,
+    what: `names an anchor that doesn't exist on /${page.slug}/`,
     mend: `the nearest anchors are ${nearest(anchor, anchors.slice(1))}`,
   };
 }

@@ -1,5 +1,5 @@
 /** How the rules give texts to a linter, and how they find its lines and columns in the page again. */
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtempDisposable, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Place } from '../../../base/errors.ts';
@@ -49,12 +49,9 @@ const headerOf = ({ language, text, exitsOnError }: InnerProgram): string =>
 export async function runOn(sources: readonly Source[], program: string, options: string[]) {
   // Every command compiles the book, but only lint gets here.
   const { execa } = await import('execa');
-  const cwd = await mkdtemp(join(tmpdir(), 'kfs-lint-'));
-  try {
-    await Promise.all(sources.map(({ text }, index) => writeFile(join(cwd, String(index)), text)));
-    const files = sources.map((_, index) => String(index));
-    return await execa(program, [...options, ...files], { cwd, stdin: 'ignore', reject: false });
-  } finally {
-    await rm(cwd, { recursive: true, force: true });
-  }
+  await using folder = await mkdtempDisposable(join(tmpdir(), 'kfs-lint-'));
+  const cwd = folder.path;
+  await Promise.all(sources.map(({ text }, index) => writeFile(join(cwd, String(index)), text)));
+  const files = sources.map((_, index) => String(index));
+  return await execa(program, [...options, ...files], { cwd, stdin: 'ignore', reject: false });
 }

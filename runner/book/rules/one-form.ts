@@ -136,21 +136,19 @@ function bodyFindings(file: ReadFile, { text, atLine }: StepText): Finding[] {
       ? /\$\{?KFS_\w+\}?/.exec(line)
       : /(?<!\\)(?:\\\\)*(\$(?!KFS_[A-Z]|\{KFS_[A-Z0-9_]+\})(?=[\w({@*#?$!-])\S*|`)/.exec(line);
     if (!found) return [];
-    return [
-      {
-        place: atLine(file.line + 1 + index, found.index),
-        rule: 'file-form',
-        what: file.quoted
-          ? `\`${found[0]}\` in a quoted here-document`
-          : `\`${found[1]}\` in the body of a file`,
-        why: file.quoted
-          ? "the shell doesn't expand it there"
-          : 'only variables of the plan have a value outside this step',
-        mend: file.quoted
-          ? 'write <<EOF without quotes'
-          : 'use a variable $KFS_…, or write a backslash before the text to keep it unchanged',
-      },
-    ];
+    return {
+      place: atLine(file.line + 1 + index, found.index),
+      rule: 'file-form',
+      what: file.quoted
+        ? `\`${found[0]}\` in a quoted here-document`
+        : `\`${found[1]}\` in the body of a file`,
+      why: file.quoted
+        ? "the shell doesn't expand it there"
+        : 'only variables of the plan have a value outside this step',
+      mend: file.quoted
+        ? 'write <<EOF without quotes'
+        : 'use a variable $KFS_…, or write a backslash before the text to keep it unchanged',
+    };
   });
 }
 

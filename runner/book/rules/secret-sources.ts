@@ -28,31 +28,15 @@ export function isSecretPath(path: string): boolean {
   return /^\$\{?KFS_PKI\}?\/.+/.test(plain) && !PUBLIC_OF_PKI.test(plain);
 }
 
-/** Programs that print what their operands or stdin hold. The number: operands that are a pattern or program. */
-const READERS = new Map([
-  ...[
-    'cat',
-    'tac',
-    'head',
-    'tail',
-    'less',
-    'more',
-    'nl',
-    'rev',
-    'fold',
-    'column',
-    'sort',
-    'uniq',
-    'cut',
-    'paste',
-  ].map(name => [name, 0] as const),
-  ...['base64', 'base32', 'basenc', 'xxd', 'od', 'hexdump', 'strings', 'tee', 'diff', 'zcat'].map(
-    name => [name, 0] as const,
-  ),
-  ...['grep', 'egrep', 'fgrep', 'sed', 'awk', 'gawk', 'mawk', 'jq', 'yq', 'tr'].map(
-    name => [name, 1] as const,
-  ),
-]);
+/** Programs that print what their operands or stdin hold. */
+const READERS = [
+  ...['cat', 'zcat', 'tac', 'head', 'tail', 'less', 'more', 'tee', 'diff'],
+  ...['nl', 'rev', 'fold', 'column', 'sort', 'uniq', 'cut', 'paste'],
+  ...['base64', 'base32', 'basenc', 'xxd', 'od', 'hexdump', 'strings'],
+];
+
+/** The same, but their first operand is a pattern or a program. */
+const FILTERS = ['grep', 'egrep', 'fgrep', 'sed', 'awk', 'gawk', 'mawk', 'jq', 'yq', 'tr'];
 
 /** Options with which a reader says something about the text, not the text. */
 const QUIET = /^-[a-zA-Z]*[qclL][a-zA-Z]*$|^--(quiet|silent|count|files-with(out)?-match(es)?|brief)$/;
@@ -60,8 +44,11 @@ const QUIET = /^-[a-zA-Z]*[qclL][a-zA-Z]*$|^--(quiet|silent|count|files-with(out
 /** Whether a program prints what it is fed. */
 export function passesOn(command: Command): boolean {
   const program = programOf(command);
-  return program !== null && READERS.has(program.name) && !isQuiet(program);
+  return program !== null && printsInput(program);
 }
+
+const printsInput = (program: Program): boolean =>
+  [...READERS, ...FILTERS].includes(program.name) && !isQuiet(program);
 
 const isQuiet = ({ name, args }: Program): boolean =>
   (/grep$/.test(name) || name === 'diff') && args.some(word => QUIET.test(word.value));
@@ -77,13 +64,10 @@ export function secretPrintedBy(command: Command): string | null {
 
 function fileRead(program: Program): string | null {
   if (program.name === 'dd') return ddRead(program.args);
-  const patterns = READERS.get(program.name);
-  if (patterns === undefined || isQuiet(program) || program.name === 'tee') return null;
-  const own = program.args.some(word => /^-(e|f)$|^--(regexp|file|expression)=/.test(word.value))
-    ? 0
-    : patterns;
+  if (!printsInput(program) || program.name === 'tee') return null;
+  const hasOption = program.args.some(word => /^-(e|f)$|^--(regexp|file|expression)=/.test(word.value));
   const found = operands(program.args)
-    .slice(own)
+    .slice(FILTERS.includes(program.name) && !hasOption ? 1 : 0)
     .find(word => isSecretPath(word.value));
   return found?.value ?? null;
 }

@@ -7,14 +7,12 @@ export function tabs({ text, atLine }: StepText): Finding[] {
   return text.split('\n').flatMap((line, index) => {
     const column = line.indexOf('\t');
     if (column < 0 || line.slice(column).trim() === '') return [];
-    return [
-      {
-        place: atLine(index, column),
-        rule: 'tab',
-        what: 'a tab',
-        why: 'when pasted into a shell, it triggers completion and is lost',
-        mend: 'indent with spaces (if you need a tab, create it with printf)',
-      },
-    ];
+    return {
+      place: atLine(index, column),
+      rule: 'tab',
+      what: 'a tab',
+      why: 'when pasted into a shell, it triggers completion and is lost',
+      mend: 'indent with spaces (if you need a tab, create it with printf)',
+    };
   });
 }

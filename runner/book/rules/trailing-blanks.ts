@@ -9,14 +9,12 @@ export function trailingBlanks({ text, atLine }: StepText): Finding[] {
     const blanks = /[^\S\r]+\r?$/.exec(line);
     const edge = line.trim() === '' && (index === 0 || index === lines.length - 1);
     if (!blanks && !edge) return [];
-    return [
-      {
-        place: atLine(index, blanks?.index ?? 0),
-        rule: 'trailing-blanks',
-        what: blanks ? 'spaces at the end of a line' : 'an empty line at the beginning or end of a step',
-        why: "the page removes them, so readers wouldn't copy the text that runs",
-        mend: 'remove them',
-      },
-    ];
+    return {
+      place: atLine(index, blanks?.index ?? 0),
+      rule: 'trailing-blanks',
+      what: blanks ? 'spaces at the end of a line' : 'an empty line at the beginning or end of a step',
+      why: "the page removes them, so readers wouldn't copy the text that runs",
+      mend: 'remove them',
+    };
   });
 }

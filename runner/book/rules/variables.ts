@@ -83,14 +83,12 @@ function remoteVariables({ script, at }: StepText): Finding[] {
     .flatMap(command => {
       const word = command.words.find(one => one.literals.some(literal => /\$\{?KFS_/.test(literal)));
       if (!word) return [];
-      return [
-        {
-          place: at(word.at),
-          rule: 'variable-remote',
-          what: 'a variable of the plan is in single quotes, in a command for ssh',
-          why: 'it would expand on the machine, where nothing sets it',
-          mend: 'use double quotes for that part',
-        },
-      ];
+      return {
+        place: at(word.at),
+        rule: 'variable-remote',
+        what: 'a variable of the plan is in single quotes, in a command for ssh',
+        why: 'it would expand on the machine, where nothing sets it',
+        mend: 'use double quotes for that part',
+      };
     });
 }

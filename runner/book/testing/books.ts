@@ -1,5 +1,4 @@
 /** Small books for tests, on disk and in memory. */
-
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { TestContext } from 'node:test';

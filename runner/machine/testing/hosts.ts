@@ -1,5 +1,4 @@
 /** The hosts that the contract of `Machine` is tested on, and a recorder of a job's output. */
-
 import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,4 @@
 /** A second runner: another node process with a machine of its own, that a test can kill. */
-
 import { on } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';

@@ -1,5 +1,4 @@
 /** Looking at, and ending, processes of this host by their ids. */
-
 import { readdirSync, readFileSync } from 'node:fs';
 import { execaSync } from 'execa';
 

@@ -1,5 +1,4 @@
 /** In which order a series visits the machines: side by side for one step, or one after the other for a turn. */
-
 import type { Step } from '../../book/manifest.ts';
 import { isGood } from '../../events.ts';
 import { withoutRun } from '../attempt/run-cell.ts';

@@ -1,5 +1,4 @@
 /** A real program on a real terminal, which prints what a test gives it and writes down what is typed. */
-
 import { existsSync, readFileSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,5 +1,4 @@
 /** A visitor of the server for its tests: real sockets, any header, every message kept. */
-
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { text } from 'node:stream/consumers';

@@ -176,6 +176,7 @@ const EXACTLY: [string, ...string[]][] = [
     'pods/log',
   ],
   ['Error: Kubernetes cluster unreachable: Get "http://localhost:8080/version": EOF', 'current-context'],
+  ['[ERROR] plugin/errors: 2 shop. A: read udp 10.244.0.5:4855->10.77.0.1:53: i/o timeout', 'read udp'],
   ['failed to list *v1.Pod: Unauthorized', 'authenticate the request'],
   ['x509: certificate is valid for 10.96.0.1, 10.77.0.11, not 10.77.0.99', 'IP SANs'],
   ['Fatal: unable to create lock in backend: repository is already locked by PID 7', 'already locked'],
@@ -229,6 +230,8 @@ test('a stock phrase, a number, or a command alone finds no row', () => {
     'write: broken pipe',
     'Error: unknown flag: --wiat',
     'my pod is stuck',
+    'Main PID: 812 (code=exited, status=0/SUCCESS)',
+    'Successfully pulled image "shop:1" in 2s',
     'kubectl port-forward service/web 8080:80',
   ])
     assert.deepEqual(

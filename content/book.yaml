@@ -162,7 +162,7 @@ parts:
             title: Using etcdctl
             ends: You have written a key, and saved a snapshot.
           - slug: etcd-depth
-            title: etcd in depth
+            title: Quorum, tuning, and durability
             ends: Your data survives a restore and a power failure.
           - slug: etcd-exercises
             title: "Exercises: etcd"

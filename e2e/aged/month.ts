@@ -1,46 +1,34 @@
 /** A lab that was saved a month ago, started again: what was on its disks works, or is renewed, or has ended as it should. */
-import { setTimeout as sleep } from 'node:timers/promises';
+
 import type { BookLab } from '../book/book-lab.ts';
+import { soon } from '../book/trial.ts';
 
 export const SAVE = 'a-month-ago';
 const DAYS = 31;
 const DAY_SECONDS = 24 * 60 * 60;
 /** Until everything has started and has renewed what it must: the timer of the snapshots waits for up to ten minutes. */
-const PATIENCE_MS = 15 * 60_000;
-const PAUSE_MS = 10_000;
+const PATIENCE = { timeout: 15 * 60_000, pause: 10_000 };
 
 /** What is wrong with it; empty when all is as it should be. `chapters`: those whose checks must hold. */
 export async function startAfterMonth(lab: BookLab, chapters: string[]): Promise<string[]> {
-  const token = (await lab.kubectl('create', 'token', 'default', '--duration=1h')).trim();
+  const token = await lab.kubectl('create', 'token', 'default', '--duration=1h');
   const lease = await lab.root(`id=$(kfs-etcdctl lease grant 3600 | cut --delimiter=' ' --fields=2)
 kfs-etcdctl put /book/saved yesterday --lease="$id" > /dev/null
 echo "$id"`);
   await lab.save(SAVE);
-  await lab.restore(SAVE);
-  const up = await lab.kfs('lab', 'up', '--closed', '--no-power', '--later', String(DAYS));
-  if (up.status !== 0) return [up.output];
-  await lab.powerOn();
+  await lab.restore(SAVE, DAYS);
 
   const wrong: string[] = [];
   const ahead = Number(await lab.root('date +%s')) - Date.now() / 1000;
   if (Math.abs(ahead - DAYS * DAY_SECONDS) > 60) wrong.push(`the machine is ahead by ${ahead} s`);
-  wrong.push(...(await soonHolds(lab, chapters)));
+  wrong.push(...(await soon(() => lab.problems('check', ...chapters), PATIENCE)));
   if (!(await isRefused(lab, token))) wrong.push('a token for an hour still opens the API after a month');
-  const fresh = (await lab.kubectl('create', 'token', 'default', '--duration=1h')).trim();
+  const fresh = await lab.kubectl('create', 'token', 'default', '--duration=1h');
   if (await isRefused(lab, fresh)) wrong.push('a new token is refused');
   const kept = await lab.root(`kfs-etcdctl lease keep-alive --once ${lease.trim()}
 kfs-etcdctl get /book/saved --print-value-only`);
   if (!/keepalived with TTL\(3600\)\s+yesterday/.test(kept)) wrong.push(`etcd has lost a lease:\n${kept}`);
   return wrong;
-}
-
-/** Everything that the book has done is checked, until all of it holds or the time is over. */
-async function soonHolds(lab: BookLab, chapters: string[]): Promise<string[]> {
-  for (const end = Date.now() + PATIENCE_MS; ; await sleep(PAUSE_MS)) {
-    const { status, output } = await lab.kfs('check', ...chapters);
-    if (status === 0) return [];
-    if (Date.now() > end) return [output];
-  }
 }
 
 /** Whether the API server says that it does not know who has this token. */

@@ -1,5 +1,3 @@
-/** Which certificate each running program uses, as it shows it, or as it has read it. */
-import { loadPlan } from '../../cluster/plan/load.ts';
 import type { BookLab } from '../book/book-lab.ts';
 
 export interface InUse {
@@ -31,7 +29,7 @@ find /run/credentials -name '*.crt' ! -name '*ca.crt' ! -name anchor.crt | while
 done`;
 
 export async function certificatesInUse(lab: BookLab): Promise<InUse[]> {
-  const [machine] = loadPlan(lab.paths.plan).machines;
+  const [machine] = lab.plan.machines;
   const metrics = await lab.kubectl(
     ...['get', 'service', 'metrics-server', '--namespace=kube-system', '--output=jsonpath={.spec.clusterIP}'],
   );

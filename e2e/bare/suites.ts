@@ -1,7 +1,6 @@
 /** The README, followed on systems that have nothing of this host. They clone the last commit. */
 import assert from 'node:assert/strict';
-import { untilFailure } from '../book/book-run.ts';
-import { holds } from '../book/trial.ts';
+import { Tally } from '../book/trial.ts';
 import { CHROMIUM, MMDEBSTRAP, SUDO } from '../harness/packages.ts';
 import { type Outcome, type Part, type Suite, type SuiteContext, sumOf } from '../harness/suite.ts';
 import { EDITIONS, whyAbsent } from '../upgraded/edition.ts';
@@ -84,13 +83,10 @@ async function follow(
   trialsOf: (system: BareSystem) => Trials,
 ): Promise<Outcome> {
   await using system = new BareSystem(kind, context);
-  return await untilFailure(
-    Object.entries(trialsOf(system)).map(
-      ([name, trial]) =>
-        () =>
-          holds(`${kind}: ${name}`, context.signal, () => trial().then(() => [])),
-    ),
-  );
+  return await new Tally(context.signal).count(async tally => {
+    for (const [name, trial] of Object.entries(trialsOf(system)))
+      await tally.holds(`${kind}: ${name}`, async () => void (await trial()));
+  });
 }
 
 const needs = [CHROMIUM, MMDEBSTRAP, SUDO];

@@ -1,11 +1,6 @@
 /** Whether a node can keep a pod's data on a volume of the class `block`. */
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
-import { execa } from 'execa';
-import { loadPlan } from '../../cluster/plan/load.ts';
-import { statePaths } from '../../runner/state.ts';
-import type { Counts } from '../harness/suite.ts';
-import { holds } from './trial.ts';
+import type { BookLab } from './book-lab.ts';
 
 const objects = (node: string, domain: string): string => `
 apiVersion: v1
@@ -32,19 +27,14 @@ spec:
   volumes: [{ name: data, persistentVolumeClaim: { claimName: on-${node} } }]`;
 
 /** Two pods, one after the other, each add a line. */
-export async function usesBlockVolume(state: string, node: string, signal: AbortSignal): Promise<Counts> {
-  const paths = statePaths(state);
+export async function usesBlockVolume(lab: BookLab, node: string): Promise<void> {
   const kubectl = (args: string[], input = '') =>
-    execa(join(paths.bin, 'kubectl'), ['--namespace=book', ...args], { input, cancelSignal: signal });
+    lab.program('kubectl', ['--namespace=book', ...args], input);
   const pod = `pod/on-${node}`;
-  const trial = async () => {
-    for (const lines of [1, 2]) {
-      await kubectl(['apply', '--filename=-'], objects(node, loadPlan(paths.plan).domain));
-      await kubectl(['wait', pod, '--for=jsonpath={.status.phase}=Succeeded', '--timeout=15m']);
-      assert.match((await kubectl(['logs', pod])).stdout, new RegExp(`^/dev/rbd\\d+ .*\\n${lines}$`));
-      await kubectl(['delete', pod]);
-    }
-    return [];
-  };
-  return holds(`a pod on ${node} keeps its data on a block volume`, signal, trial);
+  for (const lines of [1, 2]) {
+    await kubectl(['apply', '--filename=-'], objects(node, lab.plan.domain));
+    await kubectl(['wait', pod, '--for=jsonpath={.status.phase}=Succeeded', '--timeout=15m']);
+    assert.match(await kubectl(['logs', pod]), new RegExp(`^/dev/rbd\\d+ .*\\n${lines}$`));
+    await kubectl(['delete', pod]);
+  }
 }

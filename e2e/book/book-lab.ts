@@ -1,46 +1,24 @@
-/** A book on a machine of the lab, in a state directory of its own: for suites that treat it badly and look after. */
-import { execFile, spawn } from 'node:child_process';
-import { appendFileSync, closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+/** A state directory and its lab, as the slow suites use them: through `kfs`, ssh, and the reader's own programs. */
+import { appendFileSync, existsSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
+import { execa } from 'execa';
 import { stateWithDisks } from '../../cluster/in-lab/state.ts';
+import { loadPlan } from '../../cluster/plan/load.ts';
+import type { Plan } from '../../cluster/plan/plan.ts';
 import { Lab } from '../../lab/lab.ts';
-import { probe } from '../../lab/probe.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import { CHECKOUT, statePaths } from '../../runner/state.ts';
-import { type Counts, failure, type Suite, type SuiteContext } from '../harness/suite.ts';
-import { asRoot, powerOn } from './as-root.ts';
-import { tellKept } from './fresh-lab.ts';
+import { CHECKOUT, type StatePaths, statePaths } from '../../runner/state.ts';
+import { failure, PASSED, runCommand, type SuiteContext } from '../harness/suite.ts';
+import { stepsIn } from './junit.ts';
+import { Tally, until } from './trial.ts';
 
-const KFS = join(CHECKOUT, 'kfs');
-const MACHINE = 'n1';
+export const KFS = join(CHECKOUT, 'kfs');
 
-/** A suite that needs a lab: where none can run it fails, with the reason. */
-export const inLab =
-  (run: Suite['run']): Suite['run'] =>
-  async context => {
-    const lacks = probe().filter(({ ok, needed }) => needed && !ok);
-    const why = lacks.map(({ what, why }) => `${what}: ${why}`).join('; ');
-    return why ? failure(`didn't run: this host can't run a lab: ${why}`) : run(context);
-  };
+/** Starts the lab, or gives it the plan's new machines. It reaches no other network, and the machines stay off. */
+export const UP = ['lab', 'up', '--closed', '--no-power'];
 
-/** The same, with a lab of its own, of which nothing is left, unless it is to be kept. */
-export const inBookLab = (
-  name: string,
-  work: (lab: BookLab, context: SuiteContext) => Promise<Counts>,
-): Suite['run'] =>
-  inLab(async context => {
-    const log = join(context.output, 'runs.log');
-    const lab = new BookLab(name, log, context.signal);
-    process.stdout.write(`what is run prints to ${log}\n`);
-    try {
-      return await work(lab, context);
-    } finally {
-      if (context.keep) tellKept(lab.state);
-      else await lab.end();
-    }
-  });
+const LAST_LINES = 40;
+const START_LIMIT_MS = 5 * 60_000;
 
 export interface Ended {
   status: number;
@@ -48,79 +26,121 @@ export interface Ended {
   output: string;
 }
 
-export class BookLab {
+export function succeeded({ status, output }: Ended): string {
+  if (status === 0) return output;
+  throw new Error(`status ${status}:\n${output.split('\n').slice(-LAST_LINES).join('\n')}`);
+}
+
+/** A method rejects if its command fails, unless its result has the status. */
+export class BookLab extends Tally {
   readonly state: string;
-  readonly paths: ReturnType<typeof statePaths>;
-  readonly lab: Lab;
+  readonly context: SuiteContext;
   readonly log: string;
-  readonly #signal: AbortSignal;
+  readonly paths: StatePaths;
+  readonly lab: Lab;
 
-  /** Everything that commands print goes to `log`. What runs when `signal` aborts is ended. */
-  constructor(name: string, log: string, signal: AbortSignal) {
-    this.state = mkdtempSync(join(tmpdir(), `kfs-${name}-`));
-    this.paths = statePaths(this.state);
+  constructor(state: string, context: SuiteContext) {
+    super(context.signal);
+    this.state = state;
+    this.context = context;
+    this.log = join(context.output, 'runs.log');
+    this.paths = statePaths(state);
     this.lab = new Lab(this.paths.lab);
-    this.log = log;
-    this.#signal = signal;
   }
 
-  /** A lab with one machine whose disk is empty, and everything up to the first step that needs the machine. */
-  async begin(): Promise<Ended> {
-    const up = await this.kfs('lab', 'up', '--closed', '--no-power');
-    return up.status === 0 ? this.kfs('run', '--to', 'plan') : up;
+  get plan(): Plan {
+    return loadPlan(this.paths.plan);
   }
 
-  #execute(program: string, args: string[]): Promise<Ended> {
-    appendFileSync(this.log, `\n$ kfs ${args.join(' ')}\n`);
-    const from = readFileSync(this.log).length;
-    const log = openSync(this.log, 'a');
-    const child = spawn(program, ['--state', this.state, ...args], {
+  /** `kfs` with its output on ours; resolves with its exit status. */
+  shown(words: string[], signal = this.signal): Promise<number> {
+    console.log(`\n$ kfs ${words.join(' ')}`);
+    return runCommand(KFS, ['--state', this.state, ...words], signal);
+  }
+
+  /** The same as a test of its own. */
+  async succeeds(words: string[], signal = this.signal): Promise<void> {
+    const status = await this.shown(words, signal);
+    this.add(status === 0 ? PASSED : failure(`kfs ${words.join(' ')} ended with status ${status}`));
+  }
+
+  /** The same for `kfs run`, whose steps are the tests. Resolves with its JUnit report. */
+  async runBook(...words: string[]): Promise<string> {
+    const file = join(this.state, 'junit.xml');
+    rmSync(file, { force: true });
+    const status = await this.shown(['run', ...words, '--junit', file]);
+    const report = existsSync(file) ? readFileSync(file, 'utf8') : '';
+    this.add(stepsIn(report, `kfs run ${words.join(' ')}`, status));
+    return report;
+  }
+
+  /** `kfs` with its output in the log. `program` is that of another checkout. */
+  async attempt(words: string[], program = KFS): Promise<Ended> {
+    appendFileSync(this.log, `\n$ kfs ${words.join(' ')}\n`);
+    const from = statSync(this.log).size;
+    // The shell opens the log, because execa would pipe to it, and wait for every process that has inherited the pipe.
+    const argv = ['-c', 'exec "$@" >> "$0" 2>&1', this.log, program, '--state', this.state, ...words];
+    const { exitCode = 137 } = await execa('sh', argv, {
       cwd: CHECKOUT,
-      stdio: ['ignore', log, log],
-      signal: this.#signal,
+      stdio: 'ignore',
+      cancelSignal: this.signal,
+      forceKillAfterDelay: false,
+      cleanup: false,
+      reject: false,
     });
-    closeSync(log);
-    const output = () => readFileSync(this.log).subarray(from).toString();
-    return new Promise<Ended>((resolve, reject) => {
-      child.once('error', error => error.name !== 'AbortError' && reject(error));
-      child.once('close', code => {
-        resolve({ status: code ?? 137, output: output() });
-      });
-    });
+    return { status: exitCode, output: readFileSync(this.log).subarray(from).toString() };
   }
 
-  kfs(...args: string[]): Promise<Ended> {
-    return this.#execute(KFS, args);
+  async kfs(...words: string[]): Promise<string> {
+    return succeeded(await this.attempt(words));
   }
 
-  /** The same with the program of another checkout. */
-  kfsOf(checkout: string, ...args: string[]): Promise<Ended> {
-    return this.#execute(join(checkout, 'kfs'), args);
+  /** The output, if the command fails. */
+  async problems(...words: string[]): Promise<string[]> {
+    const { status, output } = await this.attempt(words);
+    return status === 0 ? [] : [output];
+  }
+
+  /** Starts `kfs --json`. */
+  json(...words: string[]) {
+    return execa(KFS, ['--state', this.state, '--json', ...words], {
+      reject: false,
+      cancelSignal: this.signal,
+    });
   }
 
   /** Runs chapters or steps as a reader does who has said yes to everything. */
-  run(...args: string[]): Promise<Ended> {
-    return this.kfs('run', ...args, '--destroy', MACHINE);
+  run(...words: string[]): Promise<string> {
+    return this.kfs('run', ...words, '--destroy', 'n1');
   }
 
-  /** To the last step of a chapter; from the first step after another chapter, or after the plan. */
-  async upTo(chapter: string, after?: string): Promise<Ended> {
+  /** To the last step of a chapter: from the end of the chapter `after`, or from a new lab with one empty machine. */
+  async upTo(chapter: string, after?: string): Promise<void> {
     const { chapters } = await compileBook(CHECKOUT);
     const last = chapters.find(({ slug }) => slug === chapter)?.steps.at(-1);
     if (last === undefined) throw new Error(`the book has no steps in ${chapter}`);
+    if (after === undefined) {
+      await this.kfs(...UP);
+      await this.kfs('run', '--to', 'plan');
+    }
     const begun = chapters.findIndex(({ slug }) => slug === after);
     const first = after === undefined ? 'plan-show' : chapters.slice(begun + 1).flatMap(one => one.steps)[0]!;
-    return this.run('--from', first, '--to', last);
+    await this.run('--from', first, '--to', last);
   }
 
-  /** Runs a script as root on the machine; rejects when it fails. */
-  root(script: string): Promise<string> {
-    return asRoot(this.paths.sshConfig, MACHINE, script);
+  /** Runs a script as root, over the pinned ssh. */
+  async root(script: string, machine = 'n1'): Promise<string> {
+    const argv = ['-F', this.paths.sshConfig, '-o', 'BatchMode=yes', machine, 'sudo', 'bash', '-s'];
+    return (await execa('ssh', argv, { input: script, maxBuffer: 512 * 2 ** 20 })).stdout;
   }
 
-  /** What the reader's own kubectl prints; rejects when it fails. */
-  async kubectl(...args: string[]): Promise<string> {
-    return (await promisify(execFile)(join(this.paths.bin, 'kubectl'), args)).stdout;
+  /** What a program prints that the book has installed on the workstation. */
+  async program(name: string, words: string[], input = ''): Promise<string> {
+    return (await execa(join(this.paths.bin, name), words, { input, cancelSignal: this.signal })).stdout;
+  }
+
+  kubectl(...words: string[]): Promise<string> {
+    return this.program('kubectl', words);
   }
 
   /** What a command prints in a pod of the namespace `book`. */
@@ -128,35 +148,51 @@ export class BookLab {
     return this.kubectl('exec', pod, '--namespace=book', '--', ...command);
   }
 
-  async powerOn(): Promise<void> {
-    await powerOn(this.lab, this.paths.sshConfig, MACHINE);
+  /** What a script prints in the reader's shell, and into the log. There, `fails COMMAND` requires the command to fail. */
+  async shell(script: string): Promise<string> {
+    const text = `exec 2>&1; . "$0"; fails() { ! "$@"; }\n${script}`;
+    const { exitCode = 1, stdout } = await execa('bash', ['-ec', text, this.paths.env], {
+      stdin: 'ignore',
+      stdout: ['pipe', { file: this.log, append: true }],
+      cancelSignal: this.signal,
+      reject: false,
+    });
+    return succeeded({ status: exitCode, output: stdout });
   }
 
-  async cutPower(): Promise<void> {
-    await this.lab.power(MACHINE, 'cut');
+  /** The lines of a script's standard output, which stay out of the log. */
+  async lines(script: string): Promise<string[]> {
+    const argv = ['-o', 'pipefail', '-ec', `. "$0"\n${script}`, this.paths.env];
+    return (await execa('bash', argv, { stdin: 'ignore', cancelSignal: this.signal, lines: true })).stdout;
   }
 
-  async isOn(): Promise<boolean> {
+  /** Switches a machine on, unless it is on, and waits until it accepts a login. */
+  async powerOn(machine = 'n1'): Promise<void> {
+    const end = Date.now() + START_LIMIT_MS;
+    await this.lab.power(machine, 'on');
+    await this.lab.waitForSsh(machine, START_LIMIT_MS);
+    // sshd answers first; users are let in when the file systems of the network are there. Who asks faster than each
+    // 5 s is held off by sshd (PerSourcePenalties).
+    await until(() => this.root('true', machine), undefined, { timeout: end - Date.now(), pause: 5500 });
+  }
+
+  async #isOn(): Promise<boolean> {
     const status = await this.lab.status();
     return status.up && status.machines.some(({ power }) => power !== 'off');
   }
 
   /** Leaves the machine off. */
   async save(name: string): Promise<void> {
-    if (await this.isOn()) await this.lab.power(MACHINE, 'off');
+    if (await this.#isOn()) await this.lab.power('n1', 'off');
     await this.lab.save(name, stateWithDisks(this.paths), true);
   }
 
-  /** As it was saved: what came since is gone. Leaves the machine off. */
-  async restore(name: string): Promise<void> {
-    if (await this.isOn()) await this.cutPower();
+  /** Starts the machine as it was saved, so many days later. What came since is gone. */
+  async restore(name: string, days: number): Promise<void> {
+    if (await this.#isOn()) await this.lab.power('n1', 'cut');
     await this.lab.restore(name, [], stateWithDisks(this.paths));
-    const up = await this.kfs('lab', 'up', '--closed', '--no-power');
-    if (up.status !== 0) throw new Error(`the lab does not come up after a restore: ${up.output}`);
-  }
-
-  async end(): Promise<void> {
-    await this.lab.down({ erase: true });
-    rmSync(this.state, { recursive: true, force: true });
+    await this.kfs(...UP);
+    await this.kfs(...UP, '--later', String(days));
+    await this.powerOn();
   }
 }

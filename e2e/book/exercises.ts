@@ -1,19 +1,16 @@
 /** Slow: each exercise shows its symptom, outlasts a reboot, and has a solution that leaves the cluster well. */
+
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { execa } from 'execa';
 import { compileBook } from '../../runner/book/compile.ts';
 import type { Exercise } from '../../runner/book/manifest.ts';
-import { CHECKOUT, statePaths } from '../../runner/state.ts';
-import type { Counts, Suite, SuiteContext } from '../harness/suite.ts';
-import { asRoot } from './as-root.ts';
-import { untilFailure } from './book-run.ts';
-import { onCluster } from './cluster.ts';
-import { holds, until } from './trial.ts';
-
-type Context = Pick<SuiteContext, 'signal' | 'output' | 'filter'>;
+import { CHECKOUT } from '../../runner/state.ts';
+import type { Suite } from '../harness/suite.ts';
+import type { BookLab } from './book-lab.ts';
+import { onCluster } from './in-lab.ts';
+import { until } from './trial.ts';
 
 export const exercisesSuite: Suite = {
   name: 'exercises',
@@ -24,38 +21,30 @@ export const exercisesSuite: Suite = {
     globSync(join(CHECKOUT, 'content/docs/*/*-exercises.mdx')).some(page =>
       readFileSync(page, 'utf8').includes(`data-name="${filter}"`),
     ),
-  run: onCluster(
-    'exercises',
-    (state, context) => [() => tryExercises(state, context)],
-    'one-machine/storage',
-  ),
+  run: onCluster('exercises', tryExercises, 'one-machine/storage'),
 };
 
-export async function tryExercises(state: string, context: Context): Promise<Counts> {
+async function tryExercises(lab: BookLab): Promise<void> {
+  const { filter } = lab.context;
   const { exercises = [] } = await compileBook(CHECKOUT);
-  const chosen = exercises.filter(({ name }) => name === (context.filter ?? name));
-  assert.ok(chosen.length > 0, `the book has no exercise ${context.filter}`);
-  return untilFailure(
-    chosen.map(one => () => holds(one.title, context.signal, () => trial(state, one, context))),
-  );
+  const chosen = exercises.filter(({ name }) => name === (filter ?? name));
+  assert.ok(chosen.length > 0, `the book has no exercise ${filter}`);
+  for (const exercise of chosen) await lab.holds(exercise.title, () => trial(lab, exercise));
 }
 
-async function trial(state: string, { name, fault, solution }: Exercise, { signal, output }: Context) {
-  const kfs = (...args: string[]) =>
-    execa(join(CHECKOUT, 'kfs'), ['--state', state, ...args], { cancelSignal: signal });
-  const run = (step: string) => kfs('run', step, '--record', join(output, `${step}.json`));
-  const root = (script: string) => asRoot(statePaths(state).sshConfig, 'n1', script);
-  const isWell = () => until(() => root('kfs-status'), signal);
+async function trial(lab: BookLab, { name, fault, solution }: Exercise): Promise<void> {
+  const { signal, output } = lab.context;
+  const run = (step: string) => lab.kfs('run', step, '--record', join(output, `${step}.json`));
+  const isWell = () => until(() => lab.root('kfs-status'), signal);
   await isWell();
   await run(fault);
   // An orderly shutdown would wait for the volumes that some faults have taken away.
-  await root('sync --file-system /');
-  await kfs('lab', 'power', 'n1', 'reset');
+  await lab.root('sync --file-system /');
+  await lab.kfs('lab', 'power', 'n1', 'reset');
   await sleep(20_000, undefined, { signal });
-  await until(() => root('timeout 90 systemctl is-system-running --wait || true'), signal);
-  await until(() => kfs('check', fault), signal);
-  await assert.rejects(kfs('exercise', 'check', name), { exitCode: 1 });
+  await until(() => lab.root('timeout 90 systemctl is-system-running --wait || true'), signal);
+  await until(() => lab.kfs('check', fault), signal);
+  assert.equal((await lab.attempt(['exercise', 'check', name])).status, 1);
   await run(solution);
   await isWell();
-  return [];
 }

@@ -1,26 +1,18 @@
 /** `kfs explain` on the lab's machines: nothing is unexplained, and what is planted is found, without its secret. */
+
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { execa } from 'execa';
-import { loadPlan } from '../../cluster/plan/load.ts';
-import { CHECKOUT, statePaths } from '../../runner/state.ts';
-import { asRoot } from './as-root.ts';
+import type { BookLab } from './book-lab.ts';
 
 const PORT = 18093;
 const UNIT = 'planted.service';
 /** Nothing runs it by itself, and systemd isn't told of the edit. */
 const EDITED = '/etc/systemd/system/registry-fill.service';
 
-const explain = (state: string, signal: AbortSignal, ...words: string[]) =>
-  execa(join(CHECKOUT, 'kfs'), ['--state', state, '--json', 'explain', ...words], {
-    reject: false,
-    cancelSignal: signal,
-  });
-
-async function findingsOn(state: string, signal: AbortSignal, ...words: string[]): Promise<string[]> {
-  const { stdout, stderr, exitCode } = await explain(state, signal, ...words);
+async function findingsOn(lab: BookLab, ...words: string[]): Promise<string[]> {
+  const { stdout, stderr, exitCode } = await lab.json('explain', ...words);
   const { items } = JSON.parse(stdout || '{}') as { items?: { name: string; standing: string }[] };
   if (!items || exitCode !== Math.min(items.length, 1))
     throw new Error(`kfs explain ended with ${exitCode}: ${stdout}${stderr}`);
@@ -28,28 +20,23 @@ async function findingsOn(state: string, signal: AbortSignal, ...words: string[]
 }
 
 /** Resolves with what the book can't account for, on any machine. */
-export async function unexplained(state: string, signal: AbortSignal): Promise<string[]> {
+export async function unexplained(lab: BookLab): Promise<string[]> {
   const wrong: string[] = [];
-  for (const { name } of loadPlan(statePaths(state).plan).machines)
-    wrong.push(...(await findingsOn(state, signal, name)).map(finding => `${name}: ${finding}`));
+  for (const { name } of lab.plan.machines)
+    wrong.push(...(await findingsOn(lab, name)).map(finding => `${name}: ${finding}`));
   return wrong;
 }
 
-/** Resolves with what went wrong. `meanwhile` runs while the planted things are there. */
-export async function plantedIsFound(
-  state: string,
-  signal: AbortSignal,
-  meanwhile: () => Promise<void> = async () => {},
-): Promise<string[]> {
-  const paths = statePaths(state);
-  const machine = loadPlan(paths.plan).machines[0]!.name;
+/** Resolves with what went wrong. */
+export async function plantedIsFound(lab: BookLab): Promise<string[]> {
+  const machine = lab.plan.machines[0]!.name;
   const password = randomBytes(12).toString('hex');
-  const scratch = mkdtempSync(join(tmpdir(), 'kfs-explained-'));
-  const before = await findingsOn(state, signal, machine);
+  using scratch = mkdtempDisposableSync(join(tmpdir(), 'kfs-explained-'));
+  const before = await findingsOn(lab, machine);
   try {
-    await asRoot(paths.sshConfig, machine, plant(password));
-    const recording = join(scratch, 'machine.json');
-    const found = await findingsOn(state, signal, machine, '--record', recording);
+    await lab.root(plant(password), machine);
+    const recording = join(scratch.path, 'machine.json');
+    const found = await findingsOn(lab, machine, '--record', recording);
     const expected = [
       '/etc/kfs/planted.conf is unexplained',
       '/opt/planted.crt is unexplained',
@@ -60,7 +47,6 @@ export async function plantedIsFound(
       'planted-transient.service is unexplained',
     ];
     const recorded = readFileSync(recording, 'utf8');
-    await meanwhile();
     return [
       ...expected.filter(one => !found.includes(one)).map(one => `it doesn't say that ${one}`),
       ...found.filter(one => ![...expected, ...before].includes(one)).map(one => `it also says that ${one}`),
@@ -68,8 +54,7 @@ export async function plantedIsFound(
       ...(recorded.includes('PRIVATE KEY-----') ? ['a private key is in the recording'] : []),
     ];
   } finally {
-    await asRoot(paths.sshConfig, machine, UNDO);
-    rmSync(scratch, { recursive: true });
+    await lab.root(UNDO, machine);
   }
 }
 

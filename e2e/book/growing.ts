@@ -1,36 +1,38 @@
 /** How long the API pauses while a cluster grows, seen by a client that writes all the time. */
+
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { JournalEvent } from '../../runner/events.ts';
 import { readJournal } from '../../runner/journal/read-journal.ts';
-import { CHECKOUT, statePaths } from '../../runner/state.ts';
-import { type Counts, sumOf } from '../harness/suite.ts';
+import { failure, PASSED } from '../harness/suite.ts';
 import type { Write } from './api-writer.ts';
-import { oneTest } from './book-run.ts';
+import { type BookLab, KFS } from './book-lab.ts';
 import type { Tell } from './figures.ts';
 
 const PAUSE_MS = 1000;
 const SAVE_MS = 10_000;
 const NAMED = 5;
 
-/** Adds one test to those of `grow`: the API has taken writes meanwhile, and has lost none. */
-export async function whileWriting(state: string, tell: Tell, grow: () => Promise<Counts>): Promise<Counts> {
+/** One test: the API has taken writes meanwhile, and has lost none. */
+export async function whileWriting(lab: BookLab, tell: Tell, grow: () => Promise<unknown>): Promise<void> {
+  const { state, paths } = lab;
   const program = [process.execPath, join(import.meta.dirname, 'api-writer.ts'), state];
-  const writer = spawn(join(CHECKOUT, 'kfs'), ['--state', state, 'lab', 'exec', '--', ...program], {
+  const writer = spawn(KFS, ['--state', state, 'lab', 'exec', '--', ...program], {
     stdio: ['pipe', 'pipe', 'inherit'],
   });
   const begun = Date.now();
   const printed = text(writer.stdout);
-  const grown = await grow().finally(() => writer.stdin.end());
+  await grow().finally(() => writer.stdin.end());
   const writes = (await printed)
     .split('\n')
     .filter(Boolean)
     .map(line => JSON.parse(line) as Write);
-  using journal = readJournal(statePaths(state));
+  using journal = readJournal(paths);
   const events = Array.from(journal.events(), ({ event }) => event).filter(({ at }) => at >= begun);
   tell(pausesIn(writes, events));
-  return sumOf(grown, oneTest(writes.length > 0 && !writes.some(({ lost }) => lost)));
+  const isWhole = writes.length > 0 && !writes.some(({ lost }) => lost);
+  lab.add(isWhole ? PASSED : failure('the API has lost a write, or taken none'));
 }
 
 /** Names the longest writes, each with the step that had begun last. Leaves out those during a save of the lab. */

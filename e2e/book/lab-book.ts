@@ -9,19 +9,19 @@ import { setInPlan } from '../../cluster/plan/edit.ts';
 import { SYSTEM_DISK } from '../../cluster/plan/plan.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
-import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import { CHECKOUT } from '../../runner/state.ts';
 import { NFS } from '../harness/packages.ts';
-import { type Counts, type Suite, type SuiteContext, sumOf } from '../harness/suite.ts';
+import { type Suite, type SuiteContext, sumOf } from '../harness/suite.ts';
 import { searchSecrets, watchMachine } from '../secrets/after-run.ts';
-import { inLab } from './book-lab.ts';
-import { firstRun, runBook, succeeds, untilFailure } from './book-run.ts';
+import { type BookLab, UP } from './book-lab.ts';
 import { countControls } from './cis.ts';
 import { plantedIsFound, unexplained } from './explained.ts';
-import { inFreshLab } from './fresh-lab.ts';
+import { inLab } from './in-lab.ts';
+import { firstRun } from './junit.ts';
 import { measuredIn } from './measured.ts';
 import { countStrayPackets, podsMountNas, strayPackets } from './outside.ts';
-import { stoppedServicesReturn, tracesWork } from './trace.ts';
-import { holds } from './trial.ts';
+import { STOPPED_SERVICES, TRACES } from './trace.ts';
+import { goOn } from './trial.ts';
 
 /** The chapter in which everything is built, which takes most of an hour where nothing is cached. */
 const BUILDS = 'one-machine/prerequisites';
@@ -39,7 +39,10 @@ export const labBookSuite: Suite = {
   needs: NFS,
   about:
     'the book on a lab machine to its end, with --prove, then --twice; what nothing has changed for is restored',
-  run: inLab(context => inFreshLab('lab-book', context, state => bookInLab(state, context))),
+  run: inLab('lab-book', async lab => {
+    await lab.succeeds(UP);
+    await bookInLab(lab, lab.context);
+  }),
 };
 
 export const oneMachineSuite: Suite = {
@@ -49,99 +52,73 @@ export const oneMachineSuite: Suite = {
   minutes: 90,
   about:
     "lab-book on one empty disk, with every check after the reboot and the power cut, Kubernetes' own tests, the CIS benchmark, and the secrets",
-  run: inLab(context =>
-    inFreshLab('one-machine', context, state =>
-      untilFailure([
-        () => useOneDisk(state, context.signal),
-        () => bookInLab(state, { ...context, full: true, fresh: true }),
-      ]),
-    ),
-  ),
+  run: inLab('one-machine', async lab => {
+    await lab.succeeds(UP);
+    // The other suites with one machine give it two disks.
+    setInPlan(lab.paths.plan, ['machines', 0, 'data'], [SYSTEM_DISK]);
+    await lab.succeeds(UP);
+    await bookInLab(lab, { full: true, fresh: true });
+  }),
 };
 
-/** The other suites with one machine give it two disks. */
-function useOneDisk(state: string, signal: AbortSignal): Promise<Counts> {
-  setInPlan(statePaths(state).plan, ['machines', 0, 'data'], [SYSTEM_DISK]);
-  return succeeds(state, ['lab', 'up', '--closed', '--no-power'], signal);
-}
+type Length = Pick<SuiteContext, 'fresh' | 'full'>;
 
 /** The lab writes the plan, so the run that proves begins below the step that would have written it. */
-async function bookInLab(state: string, context: SuiteContext): Promise<Counts> {
-  const { signal, output } = context;
-  const { chapters } = await compileBook(CHECKOUT);
-  const built = chapters.find(({ slug }) => slug === BUILDS)!.steps.at(-1)!;
-  const before = sumOf(
-    await runBook(state, ['--to', 'plan'], signal),
-    await runBook(state, ['--from', 'plan-show', '--to', built, '--prove'], signal),
-  );
-  if (before.failed > 0) return before;
-  const record = join(output, 'record.json');
-  return sumOf(before, await wholeBook(state, record, context));
+async function bookInLab(lab: BookLab, { fresh, full }: Length): Promise<void> {
+  const manifest = await compileBook(CHECKOUT);
+  const built = manifest.chapters.find(({ slug }) => slug === BUILDS)!.steps.at(-1)!;
+  await lab.runBook('--to', 'plan');
+  await lab.runBook('--from', 'plan-show', '--to', built, '--prove');
+  const record = join(lab.context.output, 'record.json');
+  const watch = full ? watchMachine(lab.paths) : undefined;
+  try {
+    const begun = await prove(lab, manifest, { fresh, full }).finally(async () => {
+      await lab.succeeds(['record', 'write', record]);
+      console.log(`${measuredIn(record)}\nTo show this run in the book: kfs record accept ${record}`);
+    });
+    const from = begun === undefined ? [] : ['--from', begun];
+    await lab.runBook(...from, '--twice', ...(full ? ['--no-save'] : [])).catch(goOn);
+    await lab.each({
+      'every file, port, and unit has a reason': unexplained,
+      'kfs explain finds what is planted': plantedIsFound,
+      'pods mount a NAS': podsMountNas,
+      'no packet for the cluster has left it': strayPackets,
+      ...TRACES,
+      ...STOPPED_SERVICES,
+    });
+    if (!watch) return;
+    const controls = await countControls(lab);
+    await lab.runBook(...CONFORMANCE, '--force').catch(goOn);
+    console.log('\nsecrets, after all that');
+    lab.add(sumOf(controls, await searchSecrets(lab, watch, [record])));
+  } finally {
+    await watch?.end();
+  }
 }
 
 /**
- * Runs the book below the software with --prove, up to each of these steps in turn, and records it; `undefined` is the end
- * of the book. With `fresh` nothing is restored, and between two of them all checks of what was done must hold. `begun` is
- * the first step that was not restored.
+ * Runs the book below the software with --prove, in several runs. With `fresh` nothing is restored, and between two runs
+ * all checks of what was done must hold. Resolves with the first step that was not restored.
  */
-async function prove(
-  state: string,
-  record: string,
-  ends: (string | undefined)[],
-  { signal, fresh, full }: SuiteContext,
-): Promise<{ counts: Counts; begun: string | undefined }> {
-  const { steps } = await compileBook(CHECKOUT);
-  const counts: Counts[] = [];
-  let begun: string | undefined;
+async function prove(lab: BookLab, manifest: Manifest, { fresh, full }: Length): Promise<string | undefined> {
+  const { steps } = manifest;
+  const checkpoints = [...(fresh ? ['--fresh'] : []), ...(full ? ['--no-save'] : [])];
   let from = steps[steps.findLastIndex(({ chapter }) => chapter === BUILDS) + 1]!.id;
-  for (const to of ends) {
-    if (fresh && counts.length > 0) counts.push(await succeeds(state, ['check'], signal));
-    if (sumOf(...counts).failed > 0) break;
-    await countStrayPackets(state, signal);
-    const upTo = to === undefined ? [] : ['--to', to];
-    const checkpoints = [...(fresh ? ['--fresh'] : []), ...(full ? ['--no-save'] : [])];
-    counts.push(
-      await runBook(state, ['--from', from, ...upTo, '--prove', '--destroy', 'n1', ...checkpoints], signal),
-    );
-    begun ??= firstRun(state);
+  const run = async (...to: string[]) => {
+    await countStrayPackets(lab);
+    return lab.runBook('--from', from, ...to, '--prove', '--destroy', 'n1', ...checkpoints);
+  };
+  let reports = '';
+  for (const to of full ? DISTURBED : [beforeTheCut(manifest)]) {
+    reports += await run('--to', to);
+    if (fresh) await lab.succeeds(['check']);
     from = steps[steps.findIndex(({ id }) => id === to) + 1]!.id;
   }
-  return { counts: sumOf(...counts, await succeeds(state, ['record', 'write', record], signal)), begun };
+  return firstRun(reports + (await run()));
 }
 
 /** The last step before the chapter that is run each time. */
 function beforeTheCut({ steps }: Manifest): string {
   const { chapter } = steps.find(({ id }) => id === DISTURBED.at(-1))!;
   return steps[steps.findIndex(step => step.chapter === chapter) - 1]!.id;
-}
-
-async function wholeBook(state: string, record: string, context: SuiteContext): Promise<Counts> {
-  const { signal, full } = context;
-  const paths = statePaths(state);
-  const watch = full ? watchMachine(paths) : undefined;
-  try {
-    const ends = full ? DISTURBED : [beforeTheCut(await compileBook(CHECKOUT))];
-    const { counts: proven, begun } = await prove(state, record, [...ends, undefined], context);
-    process.stdout.write(measuredIn(record));
-    process.stdout.write(`\nTo show this run in the book: kfs record accept ${record}\n`);
-    if (proven.failed > 0) return proven;
-    const from = begun === undefined ? [] : ['--from', begun];
-    const again = sumOf(
-      proven,
-      await runBook(state, [...from, '--twice', ...(full ? ['--no-save'] : [])], signal),
-      await holds('every file, port, and unit has a reason', signal, () => unexplained(state, signal)),
-      await holds('kfs explain finds what is planted', signal, () => plantedIsFound(state, signal)),
-      await holds('pods mount a NAS', signal, () => podsMountNas(state, signal)),
-      await holds('no packet for the cluster has left it', signal, () => strayPackets(state, signal)),
-      await tracesWork(state, signal),
-      await stoppedServicesReturn(state, signal),
-    );
-    if (!watch) return again;
-    const controls = await countControls(state);
-    const conformance = await runBook(state, [...CONFORMANCE, '--force'], signal);
-    process.stdout.write('\nsecrets, after all that\n');
-    return sumOf(again, conformance, controls, await searchSecrets(paths, watch, [record]));
-  } finally {
-    await watch?.end();
-  }
 }

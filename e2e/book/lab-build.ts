@@ -2,10 +2,10 @@
 import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Suite, sumOf } from '../harness/suite.ts';
-import { inLab } from './book-lab.ts';
-import { succeeds, untilFailure } from './book-run.ts';
-import { inFreshLab } from './fresh-lab.ts';
+import type { Suite } from '../harness/suite.ts';
+import { BookLab, UP } from './book-lab.ts';
+import { inLab } from './in-lab.ts';
+import { goOn } from './trial.ts';
 
 /** etcd for its chapter, and the others for the tests of container images. Kubernetes would take as long as the kernel. */
 const COMPONENTS = ['etcd', 'crane', 'registry'];
@@ -16,15 +16,13 @@ export const labBuildSuite: Suite = {
   minutes: 25,
   about:
     "builds what the cache lacks: the lab's kernel, the operating system's image, etcd, crane, and the registry",
-  run: inLab(async ({ signal }) => {
+  run: inLab('lab-build', async lab => {
     using state = mkdtempDisposableSync(join(tmpdir(), 'kfs-build-'));
-    const built = await Promise.all([
-      inFreshLab('lab-build', { signal }, async (_state, up) => up),
-      untilFailure([
-        () => succeeds(state.path, ['image', 'build'], signal),
-        () => succeeds(state.path, ['software', 'build', '--no-mirror', ...COMPONENTS], signal),
-      ]),
-    ]);
-    return sumOf(...built);
+    const building = new BookLab(state.path, lab.context).count(async other => {
+      await other.succeeds(['image', 'build']);
+      await other.succeeds(['software', 'build', '--no-mirror', ...COMPONENTS]);
+    });
+    const [built] = await Promise.all([building, lab.succeeds(UP).catch(goOn)]);
+    lab.add(built);
   }),
 };

@@ -1,8 +1,7 @@
 /** The real book on a lab machine, from an empty disk to the end of etcd. Of the cluster's software, it needs only etcd. */
 import type { Suite } from '../harness/suite.ts';
-import { inLab } from './book-lab.ts';
-import { runBook, succeeds, untilFailure } from './book-run.ts';
-import { inFreshLab } from './fresh-lab.ts';
+import { UP } from './book-lab.ts';
+import { inLab } from './in-lab.ts';
 
 const CHAPTERS = ['--from', 'one-machine/roots-of-trust', '--to', 'one-machine/etcd'];
 
@@ -18,14 +17,11 @@ export const labEtcdSuite: Suite = {
   beside: true,
   about:
     'the book through etcd on a lab machine that cannot reach the workstation, with --prove and then --twice',
-  run: inLab(({ signal, keep }) =>
-    inFreshLab('lab-etcd', { signal, keep }, state =>
-      untilFailure([
-        () => succeeds(state, ['lab', 'exec', '--', 'nft', FIREWALL], signal),
-        () => runBook(state, ['--to', 'plan-env', '--fresh'], signal),
-        () => runBook(state, [...CHAPTERS, '--fresh', '--prove', '--destroy', 'n1'], signal),
-        () => runBook(state, [...CHAPTERS, '--twice'], signal),
-      ]),
-    ),
-  ),
+  run: inLab('lab-etcd', async lab => {
+    await lab.succeeds(UP);
+    await lab.succeeds(['lab', 'exec', '--', 'nft', FIREWALL]);
+    await lab.runBook('--to', 'plan-env', '--fresh');
+    await lab.runBook(...CHAPTERS, '--fresh', '--prove', '--destroy', 'n1');
+    await lab.runBook(...CHAPTERS, '--twice');
+  }),
 };

@@ -8,11 +8,10 @@ import { setInPlan } from '../../cluster/plan/edit.ts';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { MODELS } from '../../lab/models.ts';
 import { machinePaths } from '../../lab/paths.ts';
-import type { Suite, SuiteContext } from '../harness/suite.ts';
-import { asRoot } from './as-root.ts';
-import { type BookLab, inBookLab } from './book-lab.ts';
-import { runBook, succeeds, untilFailure } from './book-run.ts';
-import { holds, until } from './trial.ts';
+import type { Suite } from '../harness/suite.ts';
+import { type BookLab, UP } from './book-lab.ts';
+import { inLab } from './in-lab.ts';
+import { until } from './trial.ts';
 
 /** What each must say of itself, in the order of `MODELS`. */
 const REPORTS: Record<string, RegExp> = {
@@ -26,50 +25,39 @@ export const modelsSuite: Suite = {
   scope: 'full',
   minutes: 45,
   about: 'an office PC, an old server, and a Proxmox guest go from their reports to a healthy etcd',
-  run: inBookLab('models', (book, context) => {
-    const { signal, output } = context;
-    const { state } = book;
+  run: inLab('models', async book => {
     const names = Object.keys(REPORTS);
-    const trial = (title: string, work: () => Promise<void>) => () =>
-      holds(title, signal, () => work().then(() => []));
     const chapters = ['--from', 'one-machine/roots-of-trust', '--to', 'one-machine/etcd'];
     const destroy = names.flatMap(name => ['--destroy', name]);
-    return untilFailure([
-      () => succeeds(state, ['image', 'report', '--out', join(state, 'report.img')], signal),
-      () =>
-        succeeds(state, ['lab', 'up', '--closed', '--no-power', '--models', ...Object.keys(MODELS)], signal),
-      ...names.map(name => trial(`${name} describes itself`, () => describe(book, name, context))),
-      trial('the reports become a plan', () => planFromReports(book, output)),
-      () => runBook(state, ['--to', 'plan-env', '--fresh'], signal),
-      () => succeeds(state, ['software', 'build', 'etcd'], signal),
-      () => runBook(state, [...chapters, '--route', 'see-it-work', '--fresh', ...destroy], signal),
-      trial('each has the settings for its hardware', () => assertSettings(book)),
-      trial('the watchdog restarts the office PC', () => crash(book, signal)),
-    ]);
+    await book.succeeds(['image', 'report', '--out', join(book.state, 'report.img')]);
+    await book.succeeds([...UP, '--models', ...Object.keys(MODELS)]);
+    for (const name of names) await book.holds(`${name} describes itself`, () => describe(book, name));
+    await book.holds('the reports become a plan', planFromReports);
+    await book.runBook('--to', 'plan-env', '--fresh');
+    await book.succeeds(['software', 'build', 'etcd']);
+    await book.runBook(...chapters, '--route', 'see-it-work', '--fresh', ...destroy);
+    await book.holds('each has the settings for its hardware', assertSettings);
+    await book.holds('the watchdog restarts the office PC', crash);
   }),
 };
 
 /** Leaves the report and a picture of the screen in `output`. */
-async function describe(book: BookLab, name: string, { output, signal }: SuiteContext): Promise<void> {
-  const { lab } = book;
+async function describe(book: BookLab, name: string): Promise<void> {
+  const { lab, signal } = book;
+  const { output } = book.context;
   const { mac, data } = (await lab.spec()).plan.machines.find(machine => machine.name === name)!;
   const { disk } = machinePaths(lab.paths, name);
   const changed = () => Array.from({ length: data.length + 1 }, (_, index) => statSync(disk(index)).mtimeMs);
   const before = changed();
   const stick = join(book.state, 'report.img');
+  const report = `::/reports/${mac.replaceAll(':', '-')}`;
   const copy = (ending: string) =>
-    execa('mcopy', [
-      '-n',
-      '-i',
-      `${stick}@@2M`,
-      `::/reports/${mac.replaceAll(':', '-')}.${ending}`,
-      join(output, `${name}.${ending}`),
-    ]);
+    execa`mcopy -n -i ${stick}@@2M ${report}.${ending} ${join(output, name)}.${ending}`;
   await lab.stick(name, stick);
   await lab.power(name, 'on');
   await until(() => copy('json'), signal);
   await sleep(3000);
-  await book.kfs('lab', 'screen', name, join(output, `${name}.png`));
+  await book.attempt(['lab', 'screen', name, join(output, `${name}.png`)]);
   await lab.power(name, 'cut');
   await lab.stick(name);
   for (const ending of ['json', 'txt']) await copy(ending);
@@ -78,31 +66,30 @@ async function describe(book: BookLab, name: string, { output, signal }: SuiteCo
 }
 
 /** The lab's own plan made the machines. The new one must find the same cards and disks. */
-async function planFromReports(book: BookLab, output: string): Promise<void> {
+async function planFromReports(book: BookLab): Promise<void> {
   const file = book.paths.plan;
   const { network, machines, ssh } = loadPlan(file);
   rmSync(file);
-  const report = (name: string) => `report=${join(output, name)}.json`;
-  const init = (more: string) =>
-    book.kfs(
-      'plan',
-      'init',
-      '--subnet',
-      network.subnet,
-      '--workstation',
-      network.workstation,
-      '--machine',
-      `${report('n1')},address=${machines[0]!.address},power=lab,console=screen${more}`,
-    );
-  assert.match((await init('')).output, /disk isn't empty: OFFICE0-n1/);
-  assert.equal((await init(',erase=OFFICE0-n1')).status, 0);
+  const report = (name: string) => `report=${join(book.context.output, name)}.json`;
+  const init = [
+    'plan',
+    'init',
+    '--subnet',
+    network.subnet,
+    '--workstation',
+    network.workstation,
+    '--machine',
+  ];
+  const first = `${report('n1')},address=${machines[0]!.address},power=lab,console=screen`;
+  assert.match((await book.attempt([...init, first])).output, /disk isn't empty: OFFICE0-n1/);
+  await book.kfs(...init, `${first},erase=OFFICE0-n1`);
   setInPlan(file, ['ssh', 'config'], ssh.config);
-  assert.equal((await book.kfs('plan', 'add', report('n2'), report('n3'))).status, 0);
+  await book.kfs('plan', 'add', report('n2'), report('n3'));
   assert.deepEqual(loadPlan(file).machines, machines.with(0, { ...machines[0]!, contents: 'erase' }));
-  assert.equal((await book.kfs('lab', 'up', '--closed', '--no-power')).status, 0);
+  await book.kfs(...UP);
 }
 
-async function assertSettings({ paths }: BookLab): Promise<void> {
+async function assertSettings(book: BookLab): Promise<void> {
   const expected: [string, string, RegExp][] = [
     ['n1', 'cat /sys/class/tty/console/active', /^tty0$/m],
     ['n1', 'ethtool --show-offload "$(basename /sys/class/net/en*)"', /^tcp-segmentation-offload: off/m],
@@ -116,12 +103,12 @@ async function assertSettings({ paths }: BookLab): Promise<void> {
     ['n2', 'cat /proc/cmdline', /console=tty0 console=ttyS0,115200/],
     ['n3', 'findmnt --output SOURCE /', /dev.sd[ab]3/],
   ];
-  for (const [name, command, answer] of expected)
-    assert.match(await asRoot(paths.sshConfig, name, command), answer);
+  for (const [name, command, answer] of expected) assert.match(await book.root(command, name), answer);
 }
 
 /** With `kernel.panic=0`, a kernel that has crashed stays so. */
-async function crash(book: BookLab, signal: AbortSignal): Promise<void> {
+async function crash(book: BookLab): Promise<void> {
+  const { signal } = book;
   const boot = () => book.root('cat /proc/sys/kernel/random/boot_id');
   const before = await boot();
   await book.root("sync; sysctl kernel.panic=0; systemd-run sh -c 'sleep 5; echo c > /proc/sysrq-trigger'");

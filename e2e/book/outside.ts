@@ -1,28 +1,25 @@
 /** Tests of a finished cluster that need a computer outside it: the router, and a NAS. */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { loadPlan } from '../../cluster/plan/load.ts';
-import { CHECKOUT, statePaths } from '../../runner/state.ts';
-
-const inLab = (state: string, argv: string[], signal: AbortSignal) =>
-  execa(join(CHECKOUT, 'kfs'), ['--state', state, 'lab', 'exec', '--', ...argv], { cancelSignal: signal });
+import { type BookLab, KFS } from './book-lab.ts';
 
 /** From now on, the router counts the packets that it gets for pods and Services. Repeating it keeps the counts. */
-export async function countStrayPackets(state: string, signal: AbortSignal): Promise<void> {
-  const { pods, services } = loadPlan(statePaths(state).plan);
+export async function countStrayPackets(lab: BookLab): Promise<void> {
+  const { pods, services } = lab.plan;
   const rules = [
     'add table netdev strays',
     'add chain netdev strays router { type filter hook ingress device br0 priority filter; }',
     `add rule netdev strays router ip daddr { ${pods}, ${services} } counter`,
   ];
-  await inLab(state, ['nft', rules.join('; ')], signal);
+  await lab.kfs('lab', 'exec', '--', 'nft', rules.join('; '));
 }
 
 /** The counters that have seen a packet. */
-export async function strayPackets(state: string, signal: AbortSignal): Promise<string[]> {
-  const { stdout } = await inLab(state, ['nft', 'list', 'table', 'netdev', 'strays'], signal);
-  const counters = stdout.split('\n').filter(line => line.includes('counter'));
+export async function strayPackets(lab: BookLab): Promise<string[]> {
+  const table = await lab.kfs('lab', 'exec', '--', 'nft', 'list', 'table', 'netdev', 'strays');
+  const counters = table.split('\n').filter(line => line.includes('counter'));
   if (counters.length === 0) return ['the router counts nothing'];
   return counters.filter(line => !line.includes('packets 0 ')).map(line => line.trim());
 }
@@ -83,20 +80,21 @@ run writer 'echo summer > /photos/album'
 run reader 'grep summer /photos/album'`;
 
 /** A real NFS server on the router's address plays the NAS. Rejects if a pod can't use it. */
-export async function podsMountNas(state: string, signal: AbortSignal): Promise<string[]> {
-  const paths = statePaths(state);
-  const { network, domain } = loadPlan(paths.plan);
+export async function podsMountNas({ state, plan, signal }: BookLab): Promise<void> {
+  const { network, domain } = plan;
   const file = (name: string) => join(state, `nas.${name}`);
   writeFileSync(file('conf'), exportsIn(state));
   const server = ['ganesha.nfsd', '-F', '-f', file('conf'), '-p', file('pid'), '-L', file('log')];
   const ended = new AbortController();
-  const serving = inLab(state, server, ended.signal).catch(() => {});
+  const serving = execa({
+    cancelSignal: ended.signal,
+    reject: false,
+  })`${KFS} --state ${state} lab exec -- ${server}`;
   try {
     await execa('bash', ['-ec', mountsPhotos(network.router, `registry.${domain}:5000/toolbox:1.37.0`)], {
       env: { PATH: `${join(state, 'bin')}:${process.env.PATH}` },
       cancelSignal: signal,
     });
-    return [];
   } finally {
     ended.abort();
     await serving;

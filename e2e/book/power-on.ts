@@ -5,15 +5,14 @@ import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { CLUSTER_RULES } from '../../cluster/plan/for-runner.ts';
-import { loadPlan } from '../../cluster/plan/load.ts';
 import { processorsIn } from '../../lab/machine/balance.ts';
 import { end } from '../../lab/testing/end.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { readCells } from '../../runner/run/cells/read-cells.ts';
-import { CHECKOUT, statePaths } from '../../runner/state.ts';
-import { type Counts, sumOf } from '../harness/suite.ts';
-import { oneTest, succeeds, untilFailure } from './book-run.ts';
-import { print, type Tell } from './figures.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+import { failure, PASSED, sumOf } from '../harness/suite.ts';
+import { type BookLab, KFS, UP } from './book-lab.ts';
+import { print } from './figures.ts';
 
 /** What a machine has reached when the check of this step has passed. */
 const REACHED = { 'os-first-contact': 'installed', 'ceph-osd': 'disk in use', 'node-kubelet': 'Ready' };
@@ -22,40 +21,35 @@ const REACHED = { 'os-first-contact': 'installed', 'ceph-osd': 'disk in use', 'n
 export const JOIN_LIMIT_MS = 90 * 60_000;
 
 /** To the plan and to the running lab, switched off. */
-export const addMachines = (
-  state: string,
-  machines: string[],
-  labOptions: string[],
-  signal: AbortSignal,
-): Promise<Counts> =>
-  untilFailure([
-    () => succeeds(state, ['plan', 'add', ...machines], signal),
-    () => succeeds(state, ['lab', 'up', '--closed', '--no-power', ...labOptions], signal),
-  ]);
+export async function addMachines(lab: BookLab, machines: string[], ...labOptions: string[]): Promise<void> {
+  await lab.succeeds(['plan', 'add', ...machines]);
+  await lab.succeeds([...UP, ...labOptions]);
+}
 
 /** The runner installs them over the network, and then runs the book's steps on them. */
-export async function joinWithRunner(
-  state: string,
-  names: string[],
-  signal: AbortSignal,
-  tell = print,
-): Promise<Counts> {
-  const armed = await untilFailure(
-    names.map(name => () => succeeds(state, ['install', 'arm', name, '--join'], signal)),
-  );
-  if (armed.failed > 0) return armed;
-  const server = spawn(`${CHECKOUT}/kfs`, ['--state', state, 'install', 'serve', '--boot'], {
+export async function joinWithRunner(lab: BookLab, names: string[], tell = print): Promise<void> {
+  for (const name of names) await lab.succeeds(['install', 'arm', name, '--join']);
+  const server = spawn(KFS, ['--state', lab.state, 'install', 'serve', '--boot'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   try {
     // A blank machine that gets no answer from the network stays off.
     await listening(server.stdout);
-    const late = AbortSignal.any([signal, AbortSignal.timeout(JOIN_LIMIT_MS)]);
-    const join = () => succeeds(state, ['install', 'join', '--once'], late);
-    return sumOf(armed, await timedFromPowerOn(state, names, signal, join, tell));
+    const late = AbortSignal.any([lab.signal, AbortSignal.timeout(JOIN_LIMIT_MS)]);
+    await timedFromPowerOn(lab, names, () => lab.succeeds(['install', 'join', '--once'], late), tell);
   } finally {
     await end(server);
   }
+}
+
+/** A machine dies long after it has joined, and a blank one takes its name. */
+export async function replace(lab: BookLab, name: string, tell = print): Promise<void> {
+  // The cluster deletes the token for new nodes a day after the last one has joined.
+  const tokens = ['--namespace=kube-system', '--field-selector=type=bootstrap.kubernetes.io/token'];
+  await lab.kubectl('delete', 'secrets', ...tokens);
+  await lab.succeeds(['lab', 'power', name, 'cut']);
+  await lab.succeeds(['lab', 'wipe', name]);
+  await joinWithRunner(lab, [name], tell);
 }
 
 /** Also prints all that the server says. */
@@ -71,36 +65,26 @@ const listening = (output: Readable) =>
 
 /** Switches them on and waits for `join`. Each machine is a test: it must have reached everything since then. */
 export async function timedFromPowerOn(
-  state: string,
+  lab: BookLab,
   names: string[],
-  signal: AbortSignal,
-  join: () => Promise<Counts>,
-  tell: Tell = print,
-): Promise<Counts> {
+  join: () => Promise<void>,
+  tell = print,
+) {
   const [begun, before] = [Date.now(), ticks()];
-  const joined = await untilFailure([
-    ...names.map(name => () => succeeds(state, ['lab', 'power', name, 'on'], signal)),
-    join,
-  ]);
-  if (joined.failed > 0) return joined;
+  for (const name of names) await lab.succeeds(['lab', 'power', name, 'on']);
+  await join();
   const after = ticks();
   const busy = Math.round(100 * (1 - (after.idle - before.idle) / (after.all - before.all)));
   const last = `last step after ${seconds(Date.now() - begun)}, processors ${busy}% busy\n`;
-  const reached = await reachedSince(begun, state, names);
+  const reached = await reachedSince(begun, lab, names);
   tell(reached.map(({ line }) => line).join('') + last);
-  return sumOf(joined, ...reached.map(({ all }) => oneTest(all)));
+  lab.add(sumOf(...reached.map(({ line, all }) => (all ? PASSED : failure(line.trim())))));
 }
 
 const seconds = (ms: number): string => `${Math.round(ms / 1000)} s`;
 
-async function reachedSince(begun: number, state: string, names: string[]) {
-  const paths = statePaths(state);
-  const cells = readCells({
-    rules: CLUSTER_RULES,
-    manifest: await compileBook(CHECKOUT),
-    plan: loadPlan(paths.plan),
-    paths,
-  });
+async function reachedSince(begun: number, { plan, paths }: BookLab, names: string[]) {
+  const cells = readCells({ rules: CLUSTER_RULES, manifest: await compileBook(CHECKOUT), plan, paths });
   return names.map(name => {
     const times = Object.entries(REACHED).map(([id, what]) => {
       const at = cells.find(({ step, subject }) => step === id && subject === name)?.provenAt ?? 0;

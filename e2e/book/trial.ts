@@ -1,23 +1,78 @@
-/** A trial of a slow suite: whether it finds anything wrong, printed as Node's own tests are. */
+/** Counts the tests of a slow suite, which ends at the first that fails. Trials are printed as Node's own tests are. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { duration } from '../../base/duration.ts';
-import { failure, type Outcome, PASSED } from '../harness/suite.ts';
+import { type Patience, until as untilTrue } from '../../base/until.ts';
+import { failure, NOTHING, type Outcome, PASSED, sumOf } from '../harness/suite.ts';
 
-/** One test. `trial` throws, or resolves with what is wrong. One that was interrupted isn't printed, and hasn't passed. */
-export async function holds(
-  title: string,
-  signal: AbortSignal,
-  trial: () => Promise<string[]>,
-): Promise<Outcome> {
-  const begun = Date.now();
-  const wrong = await trial().catch((error: Error) => [error.message]);
-  if (signal.aborted) return failure(`${title}: didn't end`);
-  const lines = wrong.map(line => `    ${line.trimEnd().replaceAll('\n', '\n    ')}\n`);
-  process.stdout.write(
-    `${wrong.length === 0 ? '✔' : '✘'} ${title}  ${duration(Date.now() - begun)}\n${lines.join('')}`,
-  );
-  return wrong.length === 0 ? PASSED : failure(title);
+/** A trial rejects, or resolves with what is wrong. */
+export type Verdict = Promise<string[] | undefined> | Promise<void>;
+
+/** By title, in their order. */
+export type TrialsOf<Subject> = Record<string, (subject: Subject) => Verdict>;
+
+/** Ends a suite whose tally has this failure already. */
+class Counted extends Error {}
+
+/** For `catch`, after a test on which the following ones don't depend. */
+export function goOn(error: unknown): void {
+  if (!(error instanceof Counted)) throw error;
+}
+
+export class Tally {
+  readonly signal: AbortSignal;
+  #outcome: Outcome = NOTHING;
+
+  constructor(signal: AbortSignal) {
+    this.signal = signal;
+  }
+
+  /** Resolves with all that `work` has added. */
+  async count(work: (tally: this) => Promise<unknown>): Promise<Outcome> {
+    await work(this).catch(goOn);
+    return this.#outcome;
+  }
+
+  /** Throws if something of it has failed. */
+  add(outcome: Outcome): void {
+    this.#outcome = sumOf(this.#outcome, outcome);
+    if (outcome.failed > 0) throw new Counted(outcome.failures?.join('\n'));
+  }
+
+  /** One test. One that was interrupted isn't printed, and hasn't passed. */
+  async holds(title: string, trial: (tally: this) => Verdict): Promise<void> {
+    const begun = Date.now();
+    const wrong = (await trial(this).catch((error: Error) => [error.message])) ?? [];
+    if (this.signal.aborted) return this.add(failure(`${title}: didn't end`));
+    console.log(`${wrong.length === 0 ? '✔' : '✘'} ${title}  ${duration(Date.now() - begun)}`);
+    for (const line of wrong) console.log(line.trimEnd().replace(/^/gm, '    '));
+    this.add(wrong.length === 0 ? PASSED : failure(title));
+  }
+
+  /** For trials that build on each other. */
+  async inOrder(trials: TrialsOf<this>): Promise<void> {
+    for (const [title, trial] of Object.entries(trials)) await this.holds(title, trial);
+  }
+
+  /** Also goes on after a failure. */
+  async each(trials: TrialsOf<this>): Promise<void> {
+    for (const [title, trial] of Object.entries(trials))
+      if (!this.signal.aborted) await this.holds(title, trial).catch(goOn);
+  }
+}
+
+/** A complaint for each pattern that the text lacks. */
+export const lacking = (text: string, ...patterns: RegExp[]): string[] =>
+  patterns.filter(pattern => !pattern.test(text)).map(pattern => `${pattern} isn't in:\n${text}`);
+
+/** Looks again until nothing is wrong, or the time is over. Resolves with what is still wrong. */
+export async function soon(look: () => Promise<string[]>, patience: Patience): Promise<string[]> {
+  let wrong: string[] = [];
+  await untilTrue(async () => {
+    wrong = await look();
+    return wrong.length === 0;
+  }, patience);
+  return wrong;
 }
 
 /** Tries again until the attempt resolves. */

@@ -6,11 +6,9 @@ import { MODELS, modelDisk } from '../../lab/models.ts';
 import { suiteOf } from '../harness/parts.ts';
 import type { Part } from '../harness/suite.ts';
 import { usesBlockVolume } from './block-volume.ts';
-import { runBook, succeeds } from './book-run.ts';
-import { onCluster } from './cluster.ts';
 import { figure } from './figures.ts';
-import { addMachines, joinWithRunner } from './power-on.ts';
-import { replace } from './replace.ts';
+import { onCluster } from './in-lab.ts';
+import { addMachines, joinWithRunner, replace } from './power-on.ts';
 
 const WORKER = 'roles=storage+node';
 const OFFICE_PC = `disk=${modelDisk(MODELS['office-pc']!, 'n2', 0)},contents=erase,data=system,console=screen`;
@@ -19,17 +17,18 @@ const joins: Part = {
   name: 'joins',
   minutes: 65,
   about: 'one machine joins, then three at once; one is replaced by a blank one, and then taken out',
-  run: onCluster('workers', (state, { signal, output }) => [
-    () => addMachines(state, [WORKER], [], signal),
-    () => joinWithRunner(state, ['n2'], signal, figure(output, 'one-joins')),
-    () => addMachines(state, [WORKER, WORKER, WORKER], [], signal),
-    () => joinWithRunner(state, ['n3', 'n4', 'n5'], signal, figure(output, 'three-join')),
-    () => replace(state, 'n5', signal, figure(output, 'one-replaces')),
-    () => succeeds(state, ['lab', 'power', 'n5', 'cut'], signal),
-    () => succeeds(state, ['plan', 'remove', 'n5'], signal),
+  run: onCluster('workers', async lab => {
+    const { output } = lab.context;
+    await addMachines(lab, [WORKER]);
+    await joinWithRunner(lab, ['n2'], figure(output, 'one-joins'));
+    await addMachines(lab, [WORKER, WORKER, WORKER]);
+    await joinWithRunner(lab, ['n3', 'n4', 'n5'], figure(output, 'three-join'));
+    await replace(lab, 'n5', figure(output, 'one-replaces'));
+    await lab.succeeds(['lab', 'power', 'n5', 'cut']);
+    await lab.succeeds(['plan', 'remove', 'n5']);
     // The next `kfs run` goes on with these steps, although no other machine can take the API's address.
-    () => runBook(state, ['--from', 'scale-nodes', '--to', 'scale-move'], signal),
-  ]),
+    await lab.runBook('--from', 'scale-nodes', '--to', 'scale-move');
+  }),
 };
 
 const pc: Part = {
@@ -39,11 +38,11 @@ const pc: Part = {
     'the office PC joins with its one disk, over the network and with Secure Boot, and uses a block volume',
   run: onCluster(
     'pc',
-    (state, { signal }) => [
-      () => addMachines(state, [`${WORKER},${OFFICE_PC}`], [], signal),
-      () => joinWithRunner(state, ['n2'], signal),
-      () => usesBlockVolume(state, 'n2', signal),
-    ],
+    async lab => {
+      await addMachines(lab, [`${WORKER},${OFFICE_PC}`]);
+      await joinWithRunner(lab, ['n2']);
+      await lab.holds('a pod on n2 keeps its data on a block volume', () => usesBlockVolume(lab, 'n2'));
+    },
     'one-machine/storage',
   ),
 };

@@ -3,14 +3,13 @@ import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setInPlan } from '../../cluster/plan/edit.ts';
-import { loadPlan } from '../../cluster/plan/load.ts';
-import { inBookLab } from '../book/book-lab.ts';
+import { lacking } from '../book/trial.ts';
 import { CERTUTIL, CHROMIUM } from '../harness/packages.ts';
 import type { Suite } from '../harness/suite.ts';
 import { browserVerifies, credentialsStayHidden, failedRenewalAlertsOnce } from './public-certificates.ts';
 import { pullsPublicImage } from './public-pull.ts';
 import { secondPerson } from './second-person.ts';
-import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts';
+import { type TestCluster, type Trials, tryInOrder } from './trials.ts';
 import { addCategory, categories, loggedIn } from './visitor.ts';
 
 const UP_TO_THE_DRILLS = ['--from', 'apps-cluster', '--to', 'apps-news-store'];
@@ -29,10 +28,9 @@ const TRIALS: Trials = {
   'the door serves the renewed certificate of the sites, and a machine reports its end': renew,
   'the cluster gets a public domain, and Chromium verifies its certificate': addPublicDomain,
   'a failed renewal raises one alert, and no log has the credentials': failRenewal,
-  'a node pulls from a registry with a public CA, tokens, and redirects': ({ lab, signal }) =>
-    pullsPublicImage(lab.state, signal),
-  'a second person stays in one namespace, and loses the access for good': ({ lab, signal }) =>
-    secondPerson(lab.state, signal),
+  'a node pulls from a registry with a public CA, tokens, and redirects': pullsPublicImage,
+  'a second person stays in one namespace, and loses the access for good': ({ state, signal }) =>
+    secondPerson(state, signal),
   'Traefik passes the conformance tests for HTTP': conform,
 };
 
@@ -47,9 +45,7 @@ export const applicationsSuite: Suite = {
   minutes: 60,
   about: 'a browser stores something in Miniflux, which survives a power cut and comes back from the backup',
   needs: [CHROMIUM, CERTUTIL],
-  run: inBookLab('applications', (lab, context) =>
-    tryInOrder({ ...TRIALS, ...(context.full && ON_THREE) }, lab, context),
-  ),
+  run: tryInOrder('applications', ({ full }) => ({ ...TRIALS, ...(full && ON_THREE) })),
 };
 
 async function begin(cluster: TestCluster): Promise<string[]> {
@@ -71,7 +67,7 @@ async function runChapter(cluster: TestCluster): Promise<string[]> {
   return cluster.changes();
 }
 
-async function store({ lab: { paths } }: TestCluster): Promise<string[]> {
+async function store({ paths }: TestCluster): Promise<string[]> {
   const untrusted = await loggedIn(paths, categories, false).catch((error: Error) => error.message);
   await loggedIn(paths, page => addCategory(page, TITLE));
   return lacking(untrusted, /ERR_CERT_AUTHORITY_INVALID/);
@@ -79,35 +75,34 @@ async function store({ lab: { paths } }: TestCluster): Promise<string[]> {
 
 async function runDrills(cluster: TestCluster): Promise<string[]> {
   await cluster.steps('run', 'living-with-it/applications-drills', 'apps-drill-restore', '--force');
-  return lacking(await loggedIn(cluster.lab.paths, categories), new RegExp(TITLE));
+  return lacking(await loggedIn(cluster.paths, categories), new RegExp(TITLE));
 }
 
 async function addSite(cluster: TestCluster): Promise<string[]> {
-  const { paths } = cluster.lab;
-  const { domain, applications } = loadPlan(paths.plan);
+  const { domain, applications } = cluster.plan;
   const sites = [...applications!.sites, { name: 'again', namespace: 'hello' }];
-  setInPlan(paths.plan, ['applications', 'sites'], sites);
+  setInPlan(cluster.paths.plan, ['applications', 'sites'], sites);
   const rule = `--rule=again.${domain}/*=hello:80`;
-  await cluster.lab.kubectl('create', 'ingress', 'again', '--namespace=hello', rule);
+  await cluster.kubectl('create', 'ingress', 'again', '--namespace=hello', rule);
   await cluster.kfs('run', '--stale');
   await cluster.kfs('run', 'apps-names-answer', '--force');
-  return lacking(await cluster.program('visit', 'again', ...PATIENTLY), /your own image/);
+  return lacking(await cluster.program('visit', ['again', ...PATIENTLY]), /your own image/);
 }
 
 async function renew(cluster: TestCluster): Promise<string[]> {
   const before = await servedFingerprint(cluster);
   await cluster.steps('renew');
-  const issued = new X509Certificate(readFileSync(join(cluster.lab.paths.pki, 'cluster/sites.crt')));
+  const issued = new X509Certificate(readFileSync(join(cluster.paths.pki, 'cluster/sites.crt')));
   const served = await servedFingerprint(cluster);
   return [
-    ...lacking(await cluster.lab.root('kfs-status || true'), /^ok +sites .*expires on/m),
+    ...lacking(await cluster.root('kfs-status || true'), /^ok +sites .*expires on/m),
     ...(served !== before && served === issued.fingerprint256 ? [] : ['the door serves an old certificate']),
     ...(await cluster.whenWell('health')),
   ];
 }
 
 async function servedFingerprint(cluster: TestCluster): Promise<string> {
-  const told = await cluster.program('visit', 'front-door', '--write-out', '%{certs}');
+  const told = await cluster.program('visit', ['front-door', '--write-out', '%{certs}']);
   return new X509Certificate(told.slice(told.indexOf('-----BEGIN'))).fingerprint256;
 }
 
@@ -115,17 +110,13 @@ async function addPublicDomain(cluster: TestCluster): Promise<string[]> {
   await cluster.kfs('lab', 'acme');
   await cluster.kfs('run', '--stale');
   await cluster.steps('run', 'living-with-it/public-certificates', '--prove');
-  return browserVerifies(cluster.lab.paths);
+  return browserVerifies(cluster);
 }
 
 async function failRenewal(cluster: TestCluster): Promise<string[]> {
-  const { lab, signal } = cluster;
   await cluster.kfs('lab', 'alerts');
   await cluster.kfs('run', '--from', 'alerts-access', '--to', 'alerts-timer');
-  return [
-    ...(await failedRenewalAlertsOnce(lab.paths, signal)),
-    ...(await credentialsStayHidden(lab.paths, signal)),
-  ];
+  return [...(await failedRenewalAlertsOnce(cluster)), ...(await credentialsStayHidden(cluster))];
 }
 
 async function conform(cluster: TestCluster): Promise<string[]> {
@@ -139,5 +130,5 @@ async function grow(cluster: TestCluster): Promise<string[]> {
   await setUpBackups(cluster);
   await cluster.steps('run', ...UP_TO_THE_DRILLS);
   await cluster.kfs('run', ...UP_TO_THE_DRILLS, '--twice');
-  return lacking(await loggedIn(cluster.lab.paths, categories), new RegExp(TITLE));
+  return lacking(await loggedIn(cluster.paths, categories), new RegExp(TITLE));
 }

@@ -1,13 +1,13 @@
 /** Slow: backups, restores, and alerts while something is broken, with real restic and Ceph on one machine. */
 
-import { inBookLab } from '../book/book-lab.ts';
+import { lacking } from '../book/trial.ts';
 import type { Suite } from '../harness/suite.ts';
 import { DAMAGE } from './damage.ts';
 import { repositoryOf, takeBackup } from './restored.ts';
 import { replaceAllKeys, replaceLoginKey } from './theft.ts';
-import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts';
+import { type TestCluster, type Trials, tryInOrder } from './trials.ts';
 
-export const TRIALS: Trials = {
+const TRIALS: Trials = {
   'one machine takes a backup': takeBackup,
   'a pod finds no node, and an empty volume of 4 TiB neither holds up a backup nor leaves anything behind':
     largeClaim,
@@ -26,7 +26,7 @@ export const badDaysSuite: Suite = {
   scope: 'full',
   minutes: 80,
   about: 'an unreadable volume, a full target, a damaged pack, a pod that waits, and a restore with new keys',
-  run: inBookLab('bad-days', (lab, context) => tryInOrder(TRIALS, lab, context)),
+  run: tryInOrder('bad-days', () => TRIALS),
 };
 
 const LEDGER = `image=$(kubectl get pv -o json | jq -r '.items[].spec | select(.claimRef.name == "data-ledger-0").csi.volumeHandle // empty')`;
@@ -58,7 +58,7 @@ backup-machine rbd snap limit clear "block/$image"
 backup-machine rbd snap rm "block/$image@first"
 kfs backup list; kfs backup claims
 fails kfs restore claim book/data-ledger-0 --dry-run
-fails kfs --state "$KFS_STATE/none" restore workstation '${repositoryOf(cluster.lab.paths)}' \\
+fails kfs --state "$KFS_STATE/none" restore workstation '${repositoryOf(cluster.paths)}' \\
   --dry-run --backup-passphrase-file="$KFS_PKI/restic/passphrase"
 kfs backup now`);
   return lacking(
@@ -109,7 +109,7 @@ async function damagedPack(cluster: TestCluster): Promise<string[]> {
 kfs-restic() { backup-machine kfs-restic "$@" < /dev/null; }
 kubectl exec -n book deployment/writer -- sh -c 'echo a photo > /desk/photo; sync'
 kfs backup now
-damage '${repositoryOf(cluster.lab.paths)}' 'a photo'
+damage '${repositoryOf(cluster.paths)}' 'a photo'
 fails kfs backup check --all
 kfs backup now
 fails kfs health

@@ -7,8 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { z } from 'zod';
-import { loadPlan } from '../../cluster/plan/load.ts';
-import { type StatePaths, statePaths } from '../../runner/state.ts';
+import { BookLab } from '../book/book-lab.ts';
 import { until } from '../book/trial.ts';
 import { lostCommits, parseCommits, pausesOf, type Span } from './acknowledged.ts';
 
@@ -59,29 +58,27 @@ spec:
           volumeMounts: [{ name: acknowledged, mountPath: /acknowledged }]
       volumes: [{ name: acknowledged, persistentVolumeClaim: { claimName: acknowledged } }]`;
 
-function kubectlFor({ bin }: StatePaths, { namespace }: Database, signal: AbortSignal) {
+function kubectlFor({ paths, signal }: BookLab, { namespace }: Database) {
   return async (words: string[], input = '') => {
     const options = { input, cancelSignal: signal, timeout: 120_000 };
-    return (await execa(join(bin, 'kubectl'), [`--namespace=${namespace}`, ...words], options)).stdout;
+    return (await execa(join(paths.bin, 'kubectl'), [`--namespace=${namespace}`, ...words], options)).stdout;
   };
 }
 
 /** Resolves when commits are being acknowledged. */
-export async function startWriter(paths: StatePaths, database: Database, signal: AbortSignal): Promise<void> {
-  const image = `registry.${loadPlan(paths.plan).domain}:5000/postgresql:17`;
-  await kubectlFor(paths, database, signal)(['apply', '--filename=-'], manifestOf(image, database.cluster));
-  await patiently(() => look(paths, database, signal), signal);
+export async function startWriter(lab: BookLab, database: Database): Promise<void> {
+  const image = `registry.${lab.plan.domain}:5000/postgresql:17`;
+  await kubectlFor(lab, database)(['apply', '--filename=-'], manifestOf(image, database.cluster));
+  await whenWhole(lab, database);
 }
 
-/** Waits until the database takes commits with a synchronous standby. Then each instance must have all of them. */
-export async function verifyCommits(
-  paths: StatePaths,
-  database: Database,
-  signal: AbortSignal,
-  restoredBackup?: string,
-): Promise<{ wrong: string[]; summary: string }> {
-  const excused = restoredBackup === undefined ? undefined : await spanOf(paths, restoredBackup);
-  const { commits, instances } = await patiently(() => look(paths, database, signal), signal);
+/**
+ * Waits until the database takes commits with a synchronous standby. Then each instance must have all of them. Prints a
+ * summary, and resolves with what is wrong.
+ */
+export async function verifyCommits(lab: BookLab, database: Database, restoredBackup?: string) {
+  const excused = restoredBackup === undefined ? undefined : await spanOf(lab, restoredBackup);
+  const { commits, instances } = await whenWhole(lab, database);
   const wrong = instances.flatMap(({ pod, rows }) => {
     const lost = lostCommits(commits, rows, excused);
     return lost.length > 0
@@ -92,12 +89,13 @@ export async function verifyCommits(
   if (earlier.length === 0) wrong.push('no commit is older than the backup, so the restore proves nothing');
   const count = `${commits.length} acknowledged commits${excused ? `, ${earlier.length} from before the backup` : ''}`;
   const pods = instances.map(({ pod }) => pod).join(' and ');
-  return { wrong, summary: `${count}, on ${pods}; pauses: ${pausesOf(commits).join(', ') || 'none'}` };
+  console.log(`${count}, on ${pods}; pauses: ${pausesOf(commits).join(', ') || 'none'}`);
+  return wrong;
 }
 
 /** Rejects while the database isn't whole. The acknowledgments are read first, so each must have its row. */
-async function look(paths: StatePaths, database: Database, signal: AbortSignal) {
-  const kubectl = kubectlFor(paths, database, signal);
+async function look(lab: BookLab, database: Database) {
+  const kubectl = kubectlFor(lab, database);
   const acknowledged = async () =>
     parseCommits(
       await kubectl(['exec', 'deployment/commits', '--', 'sh', '-c', 'grep -ah "" /acknowledged/*']),
@@ -112,7 +110,7 @@ async function look(paths: StatePaths, database: Database, signal: AbortSignal) 
   if (!primary || standbys.length === 0) throw new Error('the database lacks its primary or its standby');
   const commits = await acknowledged();
   const position = await sql(primary, 'select pg_current_wal_lsn()');
-  await sleep(3000, undefined, { signal });
+  await sleep(3000, undefined, { signal: lab.signal });
   if ((await acknowledged()).length === commits.length) throw new Error('no commit is acknowledged');
   const following = `select count(*) from pg_stat_replication where sync_state = 'quorum' and replay_lsn >= '${position}'`;
   if (Number(await sql(primary, following)) !== standbys.length) throw new Error("a standby doesn't follow");
@@ -123,13 +121,13 @@ async function look(paths: StatePaths, database: Database, signal: AbortSignal) 
   return { commits, instances: await Promise.all([primary, ...standbys].map(rowsOf)) };
 }
 
-const patiently = <T>(attempt: () => Promise<T>, signal: AbortSignal): Promise<T> =>
-  until(attempt, signal, { timeout: PATIENCE_MS, pause: 15_000 });
+const whenWhole = (lab: BookLab, database: Database) =>
+  until(() => look(lab, database), lab.signal, { timeout: PATIENCE_MS, pause: 15_000 });
 
 /** The tag `run` is the backup's start, and restic's own time follows the last snapshot. */
-async function spanOf({ bin }: StatePaths, id: string): Promise<Span> {
+async function spanOf({ paths }: BookLab, id: string): Promise<Span> {
   const words = ['kfs-restic', 'snapshots', '--no-lock', '--json', id];
-  const { stdout } = await execa(join(bin, 'backup-machine'), words, { stdin: 'ignore' });
+  const { stdout } = await execa(join(paths.bin, 'backup-machine'), words, { stdin: 'ignore' });
   const schema = z.tuple([z.object({ time: z.coerce.date(), tags: z.array(z.string()) })]);
   const [{ time, tags }] = schema.parse(JSON.parse(stdout));
   return { from: Number(tags.find(tag => tag.startsWith('run='))?.slice(4)), to: time.getTime() / 1000 };
@@ -140,9 +138,9 @@ if (import.meta.main) {
   const [namespace, cluster] = name.split('/');
   if (!state || !namespace || !cluster || !['start', 'verify'].includes(verb ?? ''))
     throw new Error('usage: commits.ts STATE start|verify [NAMESPACE/CLUSTER] [RESTORED_BACKUP]');
-  const [paths, { signal }] = [statePaths(state), new AbortController()];
-  if (verb === 'start') await startWriter(paths, { namespace, cluster }, signal);
-  const { wrong, summary } = await verifyCommits(paths, { namespace, cluster }, signal, backup);
-  console.log([summary, ...wrong, wrong.length > 0 ? 'FAILED' : 'none is lost'].join('\n'));
+  const lab = new BookLab(state, { output: state, signal: new AbortController().signal });
+  if (verb === 'start') await startWriter(lab, { namespace, cluster });
+  const wrong = await verifyCommits(lab, { namespace, cluster }, backup);
+  console.log([...wrong, wrong.length > 0 ? 'FAILED' : 'none is lost'].join('\n'));
   process.exitCode = Number(wrong.length > 0);
 }

@@ -2,23 +2,22 @@
  * What the chapter "GitOps with Flux" promises, in a lab that has run it and the chapter on alerts. Each proof resolves with
  * what is wrong. By hand: `node e2e/living/gitops.ts STATE PROOF…`.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
-import { execa } from 'execa';
+
 import { setGitServer } from '../../cluster/in-lab/git-server.ts';
-import { readMessages } from '../../cluster/in-lab/servers.ts';
-import { type StatePaths, statePaths } from '../../runner/state.ts';
+import type { BookLab } from '../book/book-lab.ts';
+import { lacking, type Verdict } from '../book/trial.ts';
 import type { Database } from './commits.ts';
 import { graphAndLogsOf } from './graphs.ts';
-import { visitPublic } from './public-visitor.ts';
-import { lacking } from './trials.ts';
+import { newMessages } from './messages.ts';
+import { proveByHand } from './trials.ts';
+import { logIn, visitPublic } from './visitor.ts';
 
-type Proof = (paths: StatePaths, signal: AbortSignal) => Promise<string[]>;
+type Proof = (lab: BookLab) => Verdict;
 
 export const FEEDS: Database = { namespace: 'feeds', cluster: 'db' };
 
-const ALERT_PATIENCE_MS = 12 * 60_000;
-
-const PRELUDE = `. "$0"; cd "$KFS_HOME/gitops" 2> /dev/null || cd "$KFS_HOME"
+const PRELUDE = `set -o pipefail; trap 'echo "failed: $BASH_COMMAND"' ERR
+cd "$KFS_HOME/gitops" 2> /dev/null || cd "$KFS_HOME"
 here() { kubectl --namespace=feeds "$@"; }
 clone() { test "$PWD" -ef "$KFS_HOME/gitops"; }
 push() { clone; git add --all; git commit --quiet --allow-empty --message="$1"; git push --quiet; }
@@ -29,26 +28,17 @@ pod() { here get pods --selector=app=greeting --output=jsonpath='{..metadata.uid
 health() { kfs --state "$KFS_STATE" health || true; }`;
 
 /** In the reader's shell and clone. Rejects with the output if a command fails. */
-async function shell({ env }: StatePaths, signal: AbortSignal, script: string): Promise<string> {
-  const text = `trap 'echo "failed: $BASH_COMMAND"' ERR\n${PRELUDE}\n${script}`;
-  const options = { all: true, reject: false, stdin: 'ignore', cancelSignal: signal } as const;
-  const { all, failed } = await execa('bash', ['-eo', 'pipefail', '-c', text, env], options);
-  if (failed) throw new Error(all);
-  return all;
-}
+const shell = (lab: BookLab, script: string): Promise<string> => lab.shell(`${PRELUDE}\n${script}`);
 
 /** Needs the chapters on public certificates and on metrics. The login proves that the cluster has decrypted the password. */
-const opensInChromium: Proof = async (paths, signal) => {
+const opensInChromium: Proof = async lab => {
   const decrypt = `sops decrypt --extract='["data"]["password"]' apps/feeds/admin.sops.yaml | base64 --decode`;
-  const password = await shell(paths, signal, `soon 'visit feeds/healthcheck'; ${decrypt}`);
-  const page = await visitPublic(paths, 'feeds', async page => {
-    await page.fill('#form-username', 'admin');
-    await page.fill('#form-password', password);
-    await page.click('form [type=submit]');
-    await page.waitForURL('**/unread');
+  const [password = ''] = await lab.lines(`${PRELUDE}\nsoon 'visit feeds/healthcheck'; ${decrypt}`);
+  const page = await visitPublic(lab.paths, 'feeds', async page => {
+    await logIn(page, password);
     return page.innerText('body');
   });
-  const { series, lines } = await graphAndLogsOf(paths, FEEDS.namespace);
+  const { series, lines } = await graphAndLogsOf(lab.paths, FEEDS.namespace);
   return [
     ...lacking(page, /Logout/),
     ...lacking(series.join('\n'), /miniflux-/, /db-\d/),
@@ -57,36 +47,27 @@ const opensInChromium: Proof = async (paths, signal) => {
 };
 
 /** Nobody tells Flux: it finds the commit, the revert, and the drift at its own intervals. */
-const deploysUnasked: Proof = async (paths, signal) => {
+const deploysUnasked: Proof = async lab => {
   await shell(
-    paths,
-    signal,
+    lab,
     `sed -i s/=Hello/=Pushed/ apps/greeting/kustomization.yaml; push 'Change the greeting'; greets Pushed
 revert; greets Hello
 test "$(here get configmaps --output=name | grep --count greeting)" = 1
 here delete deployment greeting --cascade=foreground; greets Hello`,
   );
-  return [];
 };
 
 /** Causes a failure, waits for its alert, ends it, and waits for the recovery. */
 async function alertsOnce(
-  paths: StatePaths,
-  signal: AbortSignal,
+  lab: BookLab,
   { cause, end, says }: { cause(): Promise<unknown>; end(): Promise<unknown>; says: RegExp },
 ): Promise<string[]> {
-  const earlier = (await readMessages(paths)).length;
-  const told = async () =>
-    (await readMessages(paths)).slice(earlier).filter(({ title }) => title.includes('gitops'));
-  const awaitTitle = async (pattern: RegExp) => {
-    for (const end = Date.now() + ALERT_PATIENCE_MS; Date.now() < end; await sleep(15_000, 0, { signal }))
-      if ((await told()).some(({ title }) => pattern.test(title))) return;
-  };
-  const before = await shell(paths, signal, 'pod');
+  const { told, awaitTitle } = await newMessages(lab, ({ title }) => title.includes('gitops'));
+  const before = await shell(lab, 'pod');
   await cause();
   // The wait covers one of Flux's retries, and two further rounds of the alerts.
   const during = await awaitTitle(/BAD/)
-    .then(() => shell(paths, signal, 'sleep 180; greets Hello; pod; health'))
+    .then(() => shell(lab, 'sleep 180; greets Hello; pod; health'))
     .finally(end);
   await awaitTitle(/well again/);
   const messages = await told();
@@ -99,22 +80,21 @@ async function alertsOnce(
 }
 
 /** The commit also has a valid change, which must not arrive. */
-const badCommitAlertsOnce: Proof = (paths, signal) =>
-  alertsOnce(paths, signal, {
+const badCommitAlertsOnce: Proof = lab =>
+  alertsOnce(lab, {
     cause: () =>
       shell(
-        paths,
-        signal,
+        lab,
         "sed -i 's/=Hello/=Half/; s/replicas: 1/replicas: -1/' apps/greeting/*; push 'Make a mistake'",
       ),
-    end: () => shell(paths, signal, 'revert'),
+    end: () => shell(lab, 'revert'),
     says: /can't deploy: Kustomization flux-system\/apps: .*dry-run failed/,
   });
 
-const absentServerAlertsOnce: Proof = (paths, signal) =>
-  alertsOnce(paths, signal, {
-    cause: () => setGitServer(paths, 'off', () => {}),
-    end: () => setGitServer(paths, 'on', () => {}),
+const absentServerAlertsOnce: Proof = lab =>
+  alertsOnce(lab, {
+    cause: () => setGitServer(lab.paths, 'off', () => {}),
+    end: () => setGitServer(lab.paths, 'on', () => {}),
     says: /can't fetch the repository: .*connection refused/,
   });
 
@@ -124,21 +104,20 @@ const OF_THE_BOOK = [
   '{ apiVersion: v1, kind: ServiceAccount, metadata: { name: flux, namespace: feeds, labels: { a: b } } }',
 ];
 
-const leavesTheBookAlone: Proof = async (paths, signal) => {
+const leavesTheBookAlone: Proof = async lab => {
   const wrong: string[] = [];
   for (const manifest of OF_THE_BOOK) {
     const script = `printf -- '---\\n%s\\n' '${manifest}' > apps/mine.yaml; push "Add an object of the book's"
 gitops sync || true; revert; gitops sync`;
-    wrong.push(...lacking(await shell(paths, signal, script), /is forbidden/));
+    wrong.push(...lacking(await shell(lab, script), /is forbidden/));
   }
   return wrong;
 };
 
 /** One commit removes a plain PVC, the database, and the chart with its PVC. A revert brings the applications back. */
-const removalKeepsData: Proof = async (paths, signal) => {
+const removalKeepsData: Proof = async lab => {
   const said = await shell(
-    paths,
-    signal,
+    lab,
     `sed 's/name: notes/name: plain, namespace: feeds/; s/{{.*}}/16Mi/' charts/notes/templates/claim.yaml > apps/plain.yaml
 push 'Add a PVC'; gitops sync
 claims() { here get pvc --output=jsonpath='{range .items[*]}{.metadata.name} {.metadata.uid} {.metadata.deletionTimestamp}{"\\n"}{end}'; }
@@ -164,10 +143,9 @@ git rm --quiet apps/plain.yaml; push 'Remove the PVC'; here delete pvc plain; gi
 };
 
 /** The keys travel in a pipe, so that the search itself leaves no trace. */
-const keysStayHidden: Proof = async (paths, signal) => {
+const keysStayHidden: Proof = async lab => {
   const said = await shell(
-    paths,
-    signal,
+    lab,
     `needles() {
   grep AGE-SECRET "$KFS_PKI/gitops/age.agekey"; sed -n 5p "$KFS_PKI/gitops/id_ed25519"
   sops decrypt --extract='["data"]["password"]' apps/feeds/admin.sops.yaml | base64 --decode; echo
@@ -184,10 +162,9 @@ done`,
 };
 
 /** While Flux is suspended, source-controller fetches a commit, and nothing deploys it. Flux stays suspended. */
-const isSuspended: Proof = async (paths, signal) => {
+const isSuspended: Proof = async lab => {
   const said = await shell(
-    paths,
-    signal,
+    lab,
     `revision() { kubectl get "$1" apps --namespace=flux-system --output=jsonpath="{.status.$2}" | grep "$(git rev-parse HEAD)"; }
 push 'Wait for gitops resume'
 soon 'revision gitrepository artifact.revision'; sleep 30
@@ -198,10 +175,9 @@ greets Hello; health`,
 };
 
 /** The controllers run, but haven't held their leases since etcd was restored. This also works in a rehearsal. */
-const hasNotRunSinceRestore: Proof = async (paths, signal) => {
+const hasNotRunSinceRestore: Proof = async lab => {
   await shell(
-    paths,
-    signal,
+    lab,
     `kubectl wait deployment/{kustomize,helm}-controller --namespace=flux-system --for=condition=Available --timeout=10m
 soon 'kubectl logs deployment/kustomize-controller --namespace=flux-system --since=1m | grep "leases.*is forbidden"'
 renewed=$(kubectl get lease {kustomize,helm}-controller-leader-election --namespace=flux-system \\
@@ -209,11 +185,10 @@ renewed=$(kubectl get lease {kustomize,helm}-controller-leader-election --namesp
 restored=$(ssh -n -F "$KFS_SSH_CONFIG" "$KFS_FIRST" sudo stat --format=%W /var/lib/etcd/data)
 echo "the last lease is of $renewed, and etcd's data of $restored"; test "$renewed" -lt "$restored"`,
   );
-  return [];
 };
 
-const resumes: Proof = async (paths, signal) =>
-  lacking(await shell(paths, signal, 'gitops resume; gitops sync; greets Hello'), /Applied revision/);
+const resumes: Proof = async lab =>
+  lacking(await shell(lab, 'gitops resume; gitops sync; greets Hello'), /Applied revision/);
 
 export const GITOPS = {
   opensInChromium,
@@ -228,13 +203,4 @@ export const GITOPS = {
   resumes,
 };
 
-if (import.meta.main) {
-  const [state, ...names] = process.argv.slice(2);
-  if (!state || names.length === 0 || !names.every(name => name in GITOPS))
-    throw new Error(`usage: gitops.ts STATE PROOF…, out of: ${Object.keys(GITOPS).join(' ')}`);
-  for (const name of names as (keyof typeof GITOPS)[]) {
-    const wrong = await GITOPS[name](statePaths(state), new AbortController().signal);
-    console.log([`${name} ${wrong.length > 0 ? 'FAILED' : 'holds'}`, ...wrong].join('\n'));
-    if (wrong.length > 0) process.exitCode = 1;
-  }
-}
+if (import.meta.main) await proveByHand(GITOPS);

@@ -1,22 +1,23 @@
 /** Slow: what people run at home, all on one cluster, which is upgraded and restored. With --full, it grows to three machines. */
+
 import { join } from 'node:path';
 import { METRICS_DEFAULTS } from '../../cluster/features/metrics.ts';
 import { discardRehearsal } from '../../cluster/in-lab/rehearsal.ts';
 import { setInPlan } from '../../cluster/plan/edit.ts';
 import { compileBook } from '../../runner/book/compile.ts';
-import { CHECKOUT, statePaths } from '../../runner/state.ts';
-import { inBookLab } from '../book/book-lab.ts';
+import { CHECKOUT } from '../../runner/state.ts';
+import { BookLab, UP } from '../book/book-lab.ts';
 import { unexplained } from '../book/explained.ts';
 import { shortestWay } from '../book/shortest-way.ts';
+import { lacking, type Verdict } from '../book/trial.ts';
 import { CERTUTIL, CHROMIUM } from '../harness/packages.ts';
 import type { Suite } from '../harness/suite.ts';
-import { putIn } from '../upgraded/mine.ts';
 import { startWriter, verifyCommits } from './commits.ts';
 import { FEEDS, GITOPS } from './gitops.ts';
 import { loginsHold, memoryFits, outlivesPowerCut, pagesShowData } from './metrics.ts';
 import { browserVerifies, credentialsStayHidden, failedRenewalAlertsOnce } from './public-certificates.ts';
 import { secondPerson } from './second-person.ts';
-import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts';
+import { type TestCluster, type Trials, tryInOrder } from './trials.ts';
 import { UNDO } from './undo.ts';
 import { FORMER } from './upgrades.ts';
 
@@ -27,21 +28,22 @@ const NOT_BACK = /^(?!claim )\w+ +\S+ +NO (?!.*needs the claim).*/gm;
 
 /** One trial of several proofs. */
 const proving =
-  (...proofs: (typeof GITOPS.resumes)[]) =>
-  async ({ lab, signal }: TestCluster): Promise<string[]> => {
+  (...proofs: ((cluster: TestCluster) => Verdict)[]) =>
+  async (cluster: TestCluster): Promise<string[]> => {
     const wrong: string[] = [];
-    for (const proof of proofs) wrong.push(...(await proof(lab.paths, signal)));
+    for (const proof of proofs) wrong.push(...((await proof(cluster)) ?? []));
     return wrong;
   };
+
+const commitsKept = (cluster: TestCluster) => verifyCommits(cluster, FEEDS);
+const isWell = (cluster: TestCluster) => cluster.whenWell('health');
 
 const DEPLOYED: Trials = {
   'one machine runs the former version of Kubernetes': build,
   'the cluster gets applications, an operator, a public domain, backups, alerts, and metrics': prepare,
   'a push deploys Miniflux with a database of CloudNativePG, and a second run changes nothing': deploy,
-  "Chromium opens it with Pebble's certificate, and shows its graph and its logs": proving(
-    GITOPS.opensInChromium,
-  ),
-  'Flux finds a push, a revert, and drift by itself': proving(GITOPS.deploysUnasked),
+  "Chromium opens it with Pebble's certificate, and shows its graph and its logs": GITOPS.opensInChromium,
+  'Flux finds a push, a revert, and drift by itself': GITOPS.deploysUnasked,
   'a bad commit and an absent Git server each raise one alert, and the application runs on': proving(
     GITOPS.badCommitAlertsOnce,
     GITOPS.absentServerAlertsOnce,
@@ -57,10 +59,7 @@ const DEPLOYED: Trials = {
     UNDO.fromBackup,
     UNDO.remove,
   ),
-  'so does one that Flux manages, and Flux goes on deploying': async cluster => [
-    ...(await proving(UNDO.withFlux)(cluster)),
-    ...(await commitsKept(cluster)),
-  ],
+  'so does one that Flux manages, and Flux goes on deploying': proving(UNDO.withFlux, commitsKept),
 };
 
 /** The other chapters' own proofs, with everything else running beside them. */
@@ -74,15 +73,17 @@ const OTHERS: Trials = {
     loginsHold,
     memoryFits,
   ),
-  'a second person stays in one namespace': ({ lab, signal }) => secondPerson(lab.state, signal),
+  'a second person stays in one namespace': ({ state, signal }) => secondPerson(state, signal),
 };
 
 const GROWN: Trials = {
-  "two machines join, and have nothing that the book can't explain": grow,
-  'a power cut loses no commit, and leaves a gap and last lines': async cluster => [
-    ...(await outlivesPowerCut(cluster)),
-    ...(await commitsKept(cluster)),
-  ],
+  "two machines join, and have nothing that the book can't explain": proving(
+    cluster => cluster.grow('2'),
+    isWell,
+    unexplained,
+    commitsKept,
+  ),
+  'a power cut loses no commit, and leaves a gap and last lines': proving(outlivesPowerCut, commitsKept),
 };
 
 /** The rehearsal comes last, because two labs would compete for the processors. */
@@ -101,27 +102,23 @@ export const homeClusterSuite: Suite = {
   about:
     'a push deploys Miniflux with a database, a public certificate, and graphs, and an upgrade loses no commit',
   needs: [CHROMIUM, CERTUTIL],
-  run: inBookLab('home-cluster', (lab, context) =>
-    tryInOrder({ ...DEPLOYED, ...(context.full && { ...OTHERS, ...GROWN }), ...MAINTAINED }, lab, context),
-  ),
+  run: tryInOrder('home-cluster', ({ full }) => ({
+    ...DEPLOYED,
+    ...(full && { ...OTHERS, ...GROWN }),
+    ...MAINTAINED,
+  })),
 };
 
-async function build(cluster: TestCluster): Promise<string[]> {
-  await cluster.kfs('lab', 'up', '--closed', '--no-power', '--memory=6144', '--data=24');
-  setInPlan(cluster.lab.paths.plan, ['versions'], { kubernetes: FORMER.kubernetes });
-  await cluster.kfs(
-    'run',
-    ...shortestWay(await compileBook(CHECKOUT), 'proof-shop-open', 1),
-    '--destroy',
-    'n1',
-  );
-  await putIn(cluster.lab);
-  await cluster.remember();
-  return [];
+async function build(cluster: TestCluster): Promise<void> {
+  const ids = shortestWay(await compileBook(CHECKOUT), 'proof-shop-open', 1);
+  await cluster.kfs(...UP, '--memory=6144', '--data=24');
+  setInPlan(cluster.paths.plan, ['versions'], { kubernetes: FORMER.kubernetes });
+  await cluster.run(...ids);
+  await cluster.fill();
 }
 
 async function prepare(cluster: TestCluster): Promise<string[]> {
-  const { plan } = cluster.lab.paths;
+  const { plan } = cluster.paths;
   await cluster.kfs('lab', 'applications');
   setInPlan(plan, ['applications', 'sites'], SITES);
   setInPlan(plan, ['operators'], ['cloudnative-pg']);
@@ -143,74 +140,46 @@ async function prepare(cluster: TestCluster): Promise<string[]> {
 async function deploy(cluster: TestCluster): Promise<string[]> {
   await cluster.steps('run', 'living-with-it/gitops', '--prove');
   await cluster.kfs('run', '--from', 'gitops-build', '--to', 'gitops-status', '--twice');
-  await startWriter(cluster.lab.paths, FEEDS, cluster.signal);
+  await startWriter(cluster, FEEDS);
   return cluster.whenWell('health');
-}
-
-async function grow(cluster: TestCluster): Promise<string[]> {
-  const { lab, signal } = cluster;
-  await cluster.grow('2');
-  return [
-    ...(await cluster.whenWell('health')),
-    ...(await unexplained(lab.state, signal)),
-    ...(await commitsKept(cluster)),
-  ];
 }
 
 async function renew(cluster: TestCluster): Promise<string[]> {
   await cluster.steps('renew');
   await cluster.kfs('run', 'metrics-arrive', '--force');
-  return [
-    ...(await cluster.whenWell('health')),
-    ...(await proving(GITOPS.opensInChromium)(cluster)),
-    ...(await commitsKept(cluster)),
-  ];
+  return proving(isWell, GITOPS.opensInChromium, commitsKept)(cluster);
 }
 
 async function upgrade(cluster: TestCluster): Promise<string[]> {
-  setInPlan(cluster.lab.paths.plan, ['versions'], {});
-  await cluster.program('gitops', 'suspend');
+  setInPlan(cluster.paths.plan, ['versions'], {});
+  await cluster.program('gitops', ['suspend']);
   const told = await cluster.steps('upgrade', '--verbose');
   await cluster.kfs('run', 'gitops-rights', 'gitops-controllers', 'gitops-source', '--force');
   return [
     ...lacking(told, /upgrade-drain/),
-    ...(await commitsKept(cluster)),
-    ...(await proving(GITOPS.isSuspended, GITOPS.resumes, GITOPS.opensInChromium)(cluster)),
+    ...(await proving(commitsKept, GITOPS.isSuspended, GITOPS.resumes, GITOPS.opensInChromium)(cluster)),
   ];
 }
 
 async function restoreEtcd(cluster: TestCluster): Promise<string[]> {
   await cluster.steps('run', 'restore-etcd-break');
   await cluster.steps('restore', 'etcd');
-  return [
-    ...(await proving(GITOPS.hasNotRunSinceRestore, GITOPS.isSuspended, GITOPS.resumes)(cluster)),
-    ...(await commitsKept(cluster)),
-  ];
+  return proving(GITOPS.hasNotRunSinceRestore, GITOPS.isSuspended, GITOPS.resumes, commitsKept)(cluster);
 }
 
 async function rehearse(cluster: TestCluster): Promise<string[]> {
-  const { lab, signal } = cluster;
   await cluster.kfs('run', 'backup-keys', '--force');
   await cluster.kfs('backup', 'now');
   await cluster.kfs('lab', 'down', '--cut');
-  const paper = join(lab.paths.root, 'away/paper/passphrase');
-  const paths = statePaths(lab.paths.rehearsal);
+  const paper = join(cluster.paths.root, 'away/paper/passphrase');
+  const rehearsal = new BookLab(cluster.paths.rehearsal, cluster.context);
   try {
     const options = ['--keep', '--memory=6144', `--passphrase-file=${paper}`];
     const report = await cluster.steps('restore', 'rehearsal', ...options);
-    const { wrong } = await verifyCommits(paths, FEEDS, signal, 'latest');
-    return [
-      ...(report.match(NOT_BACK) ?? []),
-      ...wrong,
-      ...(await GITOPS.hasNotRunSinceRestore(paths, signal)),
-    ];
+    const wrong = await verifyCommits(rehearsal, FEEDS, 'latest');
+    await GITOPS.hasNotRunSinceRestore(rehearsal);
+    return [...(report.match(NOT_BACK) ?? []), ...wrong];
   } finally {
-    await discardRehearsal(paths);
+    await discardRehearsal(rehearsal.paths);
   }
-}
-
-async function commitsKept({ lab, signal }: TestCluster): Promise<string[]> {
-  const { wrong, summary } = await verifyCommits(lab.paths, FEEDS, signal);
-  process.stdout.write(`${summary}\n`);
-  return wrong;
 }

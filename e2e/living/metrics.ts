@@ -1,6 +1,5 @@
 /** What the chapter "Metrics and graphs" promises, against a lab that has run it. Each proof resolves with what is wrong. */
-import { execa } from 'execa';
-import type { StatePaths } from '../../runner/state.ts';
+import type { BookLab } from '../book/book-lab.ts';
 import { asViewer, graph, legends, search } from './graphs.ts';
 import type { TestCluster } from './trials.ts';
 
@@ -10,14 +9,9 @@ const MEMORY_GOAL_MIB = 400;
 /** A line may be this much older than the power cut, and still be lost with the memory of the server's machine. */
 const LAST_SECONDS = 15;
 
-async function shell({ env }: StatePaths, script: string, signal: AbortSignal): Promise<string[]> {
-  const argv = ['-o', 'pipefail', '-ec', `. "$0"\n${script}`, env];
-  return (await execa('bash', argv, { stdin: 'ignore', cancelSignal: signal, lines: true })).stdout;
-}
-
 const valueIn = (line = ''): number => Number(line.split(' ').at(-1) || Number.NaN);
 
-export const pagesShowData = (paths: StatePaths): Promise<string[]> =>
+export const pagesShowData = ({ paths }: BookLab): Promise<string[]> =>
   asViewer(paths, async page => {
     const titles = Object.keys(await legends(page));
     await graph(page, 'up');
@@ -62,10 +56,10 @@ kubectl run stranger --namespace=metrics --restart=Never --image="registry.$KFS_
 kubectl wait pod/stranger --namespace=metrics --for=jsonpath='{.status.phase}'=Succeeded --timeout=5m > /dev/null
 kubectl logs stranger --namespace=metrics`;
 
-export async function loginsHold(paths: StatePaths, signal: AbortSignal): Promise<string[]> {
+export async function loginsHold(lab: BookLab): Promise<string[]> {
   const asks = REQUESTS.map(line => line.replace(/(\S+) (\S+) \d+/, "ask $1 '$2'"));
-  const answers = await shell(paths, [FROM_OUTSIDE, ...asks].join('\n'), signal);
-  const ports = (await shell(paths, FROM_A_POD, signal)).join(', ');
+  const answers = await lab.lines([FROM_OUTSIDE, ...asks].join('\n'));
+  const ports = (await lab.lines(FROM_A_POD)).join(', ');
   return [
     ...REQUESTS.flatMap((line, index) => (answers[index] === line ? [] : [`${answers[index]}, not ${line}`])),
     ...(ports === '8427 401, 8427 401' ? [] : [`a pod gets these responses: ${ports}`]),
@@ -73,27 +67,20 @@ export async function loginsHold(paths: StatePaths, signal: AbortSignal): Promis
 }
 
 /** By process, in MiB: the proportional set size, which counts the pages of a shared binary once. */
-export async function memoryOn(paths: StatePaths, machine: string, signal: AbortSignal) {
-  const script = `ssh -F "$KFS_SSH_CONFIG" ${machine} sudo bash <<'EOF'
+export async function memoryFits(lab: BookLab): Promise<string[]> {
+  const script = `ssh -F "$KFS_SSH_CONFIG" "$KFS_FIRST" sudo bash <<'EOF'
 for pid in $(cat /sys/fs/cgroup/system.slice/{vmagent,node-exporter,journal-upload}.service/cgroup.procs
   pgrep '^(victoria-|vmauth|vlagent|kube-state)'); do
   echo "$(cat /proc/$pid/comm) $(awk '/^Pss:/ { print $2 / 1024 }' /proc/$pid/smaps_rollup)"
 done
 EOF`;
-  const processes = await shell(paths, script, signal);
-  return { processes, total: processes.reduce((sum, line) => sum + valueIn(line), 0) };
-}
-
-export async function memoryFits(paths: StatePaths, signal: AbortSignal): Promise<string[]> {
-  const { processes, total } = await memoryOn(paths, '"$KFS_FIRST"', signal);
+  const processes = await lab.lines(script);
+  const total = processes.reduce((sum, line) => sum + valueIn(line), 0);
   return total <= MEMORY_GOAL_MIB ? [] : [`${total} MiB: ${processes.join(', ')}`];
 }
 
 /** Lets each machine write a line every second to its journal, until it stops, and to a pod's log. */
-export async function startTicking(paths: StatePaths, signal: AbortSignal): Promise<void> {
-  await shell(
-    paths,
-    `for machine in $KFS_MACHINES; do
+const START_TICKING = `for machine in $KFS_MACHINES; do
   ssh -n -F "$KFS_SSH_CONFIG" "$machine" "systemctl is-active tick ||
     sudo systemd-run --unit=tick awk -W interactive 'BEGIN { while (1) { print \\"tick\\"; system(\\"sleep 1\\") } }'"
 done
@@ -115,26 +102,16 @@ EOF
 kubectl rollout status daemonset/tick --namespace=metrics --timeout=5m
 for machine in $KFS_MACHINES; do
   timeout 300 sh -c 'until logsql "_time:1m machine:=$0 kubernetes.container_name:=tick" | grep .; do sleep 5; done' "$machine"
-done`,
-    signal,
-  );
-}
+done`;
 
-export async function stopTicking(paths: StatePaths, signal: AbortSignal): Promise<void> {
-  const script = `kubectl delete daemonset tick --namespace=metrics --ignore-not-found
+const STOP_TICKING = `kubectl delete daemonset tick --namespace=metrics --ignore-not-found
 for machine in $KFS_MACHINES; do ssh -n -F "$KFS_SSH_CONFIG" "$machine" 'sudo systemctl stop tick || true'; done`;
-  await shell(paths, script, signal);
-}
 
 /**
- * After `startTicking` and a power cut, while `machine` is still off. It waits for the servers, which may have been on
+ * After `START_TICKING` and a power cut, while `machine` is still off. It waits for the servers, which may have been on
  * that machine. `cutAt` is in milliseconds since the epoch.
  */
-export async function afterPowerCut(
-  paths: StatePaths,
-  { machine, cutAt }: { machine: string; cutAt: number },
-  signal: AbortSignal,
-): Promise<{ wrong: string[]; summary: string }> {
+async function afterPowerCut(lab: BookLab, machine: string, cutAt: number): Promise<string[]> {
   const cut = Math.round(cutAt / 1000);
   const lastLine = (filter: string) =>
     `logsql '_time:1h machine:=${machine} ${filter} | last by (_time)' | cut -d ' ' -f 1 | date --file=- +%s`;
@@ -146,7 +123,7 @@ ${lastLine('unit:=tick.service tick')}
 ${lastLine('kubernetes.container_name:=tick')}
 promql 'tlast_over_time(node_load1{instance="${machine}"}[1h])'
 promql 'max(max_over_time(lag(node_load1{instance!="${machine}"}[10m])[10m:10s]))'`;
-  const [journal = 0, pod = 0, sample = 0, others = 0] = (await shell(paths, script, signal)).map(valueIn);
+  const [journal = 0, pod = 0, sample = 0, others = 0] = (await lab.lines(script)).map(valueIn);
   const ages: [string, number, number][] = [
     ['the last line of the journal', cut - journal, LAST_SECONDS],
     ["the pod's last line", cut - pod, LAST_SECONDS],
@@ -154,29 +131,23 @@ promql 'max(max_over_time(lag(node_load1{instance!="${machine}"}[10m])[10m:10s])
   ];
   const said = ([what, age]: (typeof ages)[number]) => `${what} is from ${Math.round(age)} s before the cut`;
   const gap = `the other machines' longest gap is ${Math.round(others)} s`;
-  return {
-    wrong: [
-      ...ages.filter(([, age, most]) => !(age > -5 && age <= most)).map(said),
-      ...(others < 100 ? [] : [gap]),
-    ],
-    summary: [...ages.map(said), gap].join('; '),
-  };
+  console.log([...ages.map(said), gap].join('; '));
+  return [
+    ...ages.filter(([, age, most]) => !(age > -5 && age <= most)).map(said),
+    ...(others < 100 ? [] : [gap]),
+  ];
 }
 
 /** The hardest case: the machine that loses its power is the one with the server for logs. */
 export async function outlivesPowerCut(cluster: TestCluster): Promise<string[]> {
-  const { lab, signal } = cluster;
-  await startTicking(lab.paths, signal);
-  const [machine = ''] = await shell(
-    lab.paths,
+  await cluster.lines(START_TICKING);
+  const [machine = ''] = await cluster.lines(
     "kubectl get pods --namespace=metrics --selector=app=victoria-logs --output=jsonpath='{..nodeName}'",
-    signal,
   );
   await cluster.kfs('lab', 'power', machine, 'cut');
-  const { wrong, summary } = await afterPowerCut(lab.paths, { machine, cutAt: Date.now() }, signal);
-  process.stdout.write(`${summary}\n`);
+  const wrong = await afterPowerCut(cluster, machine, Date.now());
   await cluster.kfs('lab', 'power', machine, 'on');
   const unwell = await cluster.whenWell('health');
-  await stopTicking(lab.paths, signal);
+  await cluster.lines(STOP_TICKING);
   return [...wrong, ...unwell];
 }

@@ -1,20 +1,18 @@
 /** Proofs for a lab in which the chapters on public certificates and on alerts have run. Each resolves with what is wrong. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { setAcme } from '../../cluster/in-lab/acme.ts';
-import { readMessages } from '../../cluster/in-lab/servers.ts';
-import { loadPlan } from '../../cluster/plan/load.ts';
-import type { StatePaths } from '../../runner/state.ts';
-import { visitPublic } from './public-visitor.ts';
-import { lacking } from './trials.ts';
+import type { BookLab } from '../book/book-lab.ts';
+import { lacking } from '../book/trial.ts';
+import { newMessages } from './messages.ts';
+import { visitPublic } from './visitor.ts';
 
 const DAY_MS = 86_400_000;
-const ALERT_PATIENCE_MS = 10 * 60_000;
 
 /** In the reader's shell. */
-const shell = (paths: StatePaths, signal: AbortSignal, script: string, input = '') =>
+const shell = ({ paths, signal }: BookLab, script: string, input = '') =>
   execa('bash', ['-ec', `. "$0"\n${script}`, paths.env], {
     input,
     all: true,
@@ -23,7 +21,7 @@ const shell = (paths: StatePaths, signal: AbortSignal, script: string, input = '
   });
 
 /** `hello` has an Ingress, and `news` an HTTPRoute. */
-export async function browserVerifies(paths: StatePaths): Promise<string[]> {
+export async function browserVerifies({ paths }: BookLab): Promise<string[]> {
   const text = (site: string, trusts = true) =>
     visitPublic(paths, site, page => page.innerText('body'), trusts);
   return [
@@ -37,24 +35,19 @@ export async function browserVerifies(paths: StatePaths): Promise<string[]> {
 }
 
 /** A certificate of 45 days has ten left, and the provider refuses the key. Then it accepts the key again. */
-export async function failedRenewalAlertsOnce(paths: StatePaths, signal: AbortSignal): Promise<string[]> {
+export async function failedRenewalAlertsOnce(lab: BookLab): Promise<string[]> {
   const day = (days: number) => `${new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 19)}Z`;
-  const lego = (options = '') => shell(paths, signal, `acme-now ${options}`);
-  const earlier = (await readMessages(paths)).length;
-  const told = async () =>
-    (await readMessages(paths))
-      .slice(earlier)
-      .filter(({ title, message }) => /acme|BAD.* certificates/.test(title) || /acme-system/.test(message));
-  const awaitTitle = async (pattern: RegExp) => {
-    for (const end = Date.now() + ALERT_PATIENCE_MS; Date.now() < end; await sleep(15_000, 0, { signal }))
-      if ((await told()).some(({ title }) => pattern.test(title))) return;
-  };
+  const lego = (options = '') => shell(lab, `acme-now ${options}`);
+  const { told, awaitTitle } = await newMessages(
+    lab,
+    ({ title, message }) => /acme|BAD.* certificates/.test(title) || /acme-system/.test(message),
+  );
 
   const aged = await lego(`--renew-force --not-before=${day(-35)} --not-after=${day(10)}`);
   if (aged.failed) return [`lego got no old certificate:\n${aged.all}`];
-  await setAcme(paths, 'refusing');
+  await setAcme(lab.paths, 'refusing');
   const refused = await lego();
-  await awaitTitle(/BAD.* acme/).finally(() => setAcme(paths, 'on'));
+  await awaitTitle(/BAD.* acme/).finally(() => setAcme(lab.paths, 'on'));
   const renewed = await lego();
   await awaitTitle(/well again.* acme/);
   const messages = (await told()).filter(({ title }) => !title.includes('still not well'));
@@ -68,8 +61,8 @@ export async function failedRenewalAlertsOnce(paths: StatePaths, signal: AbortSi
 }
 
 /** The key travels on standard input, so that the search itself leaves no trace. */
-export async function credentialsStayHidden(paths: StatePaths, signal: AbortSignal): Promise<string[]> {
-  const credentials = readFileSync(join(paths.pki, 'acme/credentials'), 'utf8');
+export async function credentialsStayHidden(lab: BookLab): Promise<string[]> {
+  const credentials = readFileSync(join(lab.paths.pki, 'acme/credentials'), 'utf8');
   const key = /^DNSUPDATE_TSIG_SECRET=(.+)$/m.exec(credentials)![1]!;
   const needles = `${key}\n${btoa(credentials).slice(100, 200)}\n`;
   const search = 'grep --fixed-strings --files-with-matches --recursive --file=-';
@@ -79,15 +72,12 @@ export async function credentialsStayHidden(paths: StatePaths, signal: AbortSign
     `${search} "$KFS_STATE"/{journal,jobs,cluster.env} "$KFS_PLAN"`,
     `${search} <(kubectl get cronjobs,jobs,pods,configmaps,events --namespace=acme-system --output=yaml)`,
     `${search} <(kubectl get secrets --namespace=front-door --output=yaml)`,
-    ...loadPlan(paths.plan).machines.map(({ name }) =>
-      on(name, `${search} /etc /var/log <(journalctl --since=-1day)`),
-    ),
+    ...lab.plan.machines.map(({ name }) => on(name, `${search} /etc /var/log <(journalctl --since=-1day)`)),
   ];
   const wrong: string[] = [];
-  if ((await shell(paths, signal, `${search} "$KFS_PKI/acme"`, needles)).failed)
-    wrong.push('the search finds nothing');
+  if ((await shell(lab, `${search} "$KFS_PKI/acme"`, needles)).failed) wrong.push('the search finds nothing');
   for (const place of places) {
-    const { exitCode, all } = await shell(paths, signal, place, needles);
+    const { exitCode, all } = await shell(lab, place, needles);
     if (exitCode !== 1 || all !== '') wrong.push(`${place}: ${all}`);
   }
   return wrong;

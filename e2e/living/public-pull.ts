@@ -1,16 +1,14 @@
 /** A node pulls an image from `public-registry.ts`, which runs in the lab at the workstation's address. */
+
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { loadPlan } from '../../cluster/plan/load.ts';
-import { Lab } from '../../lab/lab.ts';
 import { LabServer } from '../../lab/servers.ts';
 import { insideLabArgv } from '../../lab/ssh.ts';
-import { statePaths } from '../../runner/state.ts';
 import { builtFile } from '../../software/built-file.ts';
-import { asRoot } from '../book/as-root.ts';
+import type { BookLab } from '../book/book-lab.ts';
 
 const PORT = 5443;
 const NAMESPACE = 'public-pull';
@@ -20,17 +18,15 @@ const CA_FILE = '/usr/local/share/ca-certificates/public-pull.crt';
 const FORGET = `rm --force ${CA_FILE}; find /etc/ssl/certs -xtype l -delete; update-ca-certificates`;
 
 /** Rejects if the node pulls before it trusts the CA, or fails afterwards. It uses the plan's last node. */
-export async function pullsPublicImage(state: string, signal: AbortSignal): Promise<string[]> {
-  const paths = statePaths(state);
-  const { domain, network, machines } = loadPlan(paths.plan);
+export async function pullsPublicImage(cluster: BookLab): Promise<void> {
+  const { paths, lab } = cluster;
+  const { domain, network, machines } = cluster.plan;
   const node = machines.findLast(({ roles }) => roles.includes('node'))!.name;
-  const lab = new Lab(paths.lab);
   const server = new LabServer(lab.paths, NAMESPACE);
   const keeper = await lab.insidePid();
   const host = `workstation.${domain}`;
   const [image, greeting] = [`${host}:${PORT}/library/app:1`, randomUUID()];
-  const kubectl = (...words: string[]) =>
-    execa(join(paths.bin, 'kubectl'), [`--namespace=${NAMESPACE}`, ...words], { cancelSignal: signal });
+  const kubectl = (...words: string[]) => cluster.kubectl(`--namespace=${NAMESPACE}`, ...words);
   const run = (pod: string) =>
     kubectl(
       ...['run', pod, `--image=${image}`, '--restart=Never', `--overrides={"spec":{"nodeName":"${node}"}}`],
@@ -52,26 +48,24 @@ export async function pullsPublicImage(state: string, signal: AbortSignal): Prom
     const waiting = '{.status.containerStatuses[0].state.waiting.message}';
     await kubectl('wait', 'pod/untrusted', `--for=jsonpath=${waiting}`, '--timeout=5m');
     const refusal = await kubectl('get', 'pod/untrusted', `--output=jsonpath=${waiting}`);
-    assert.match(refusal.stdout, /certificate signed by unknown authority/);
+    assert.match(refusal, /certificate signed by unknown authority/);
     await kubectl('delete', 'pod/untrusted');
 
     const ca = readFileSync(join(server.folder, 'ca.crt'), 'utf8');
-    await asRoot(
-      paths.sshConfig,
-      node,
+    await cluster.root(
       `install -D -m 0644 /dev/stdin ${CA_FILE} <<EOF\n${ca}EOF\nupdate-ca-certificates`,
+      node,
     );
     await run('trusted');
     await kubectl('wait', 'pod/trusted', '--for=jsonpath={.status.phase}=Succeeded', '--timeout=5m');
-    assert.equal((await kubectl('logs', 'trusted')).stdout, greeting);
+    assert.equal(await kubectl('logs', 'trusted'), greeting);
     const requests = readFileSync(join(server.folder, 'requests'), 'utf8');
     assert.match(requests, /^token repository:library\/app:pull$/m);
     assert.match(requests, /^GET .*\/blobs\/sha256\//m);
-    return [];
   } finally {
     await server.switchOff();
     rmSync(server.folder, { recursive: true, force: true });
-    await asRoot(paths.sshConfig, node, FORGET);
+    await cluster.root(FORGET, node);
     await kubectl('delete', 'namespace', NAMESPACE, '--ignore-not-found');
   }
 }

@@ -1,13 +1,15 @@
 /** Slow: a backup becomes a cluster, first in a rehearsal, and then for real. */
+
 import { copyFileSync, globSync, mkdtempDisposableSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { labRepository } from '../../cluster/in-lab/servers.ts';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import type { StatePaths } from '../../runner/state.ts';
-import { inBookLab } from '../book/book-lab.ts';
+import { UP } from '../book/book-lab.ts';
+import { lacking } from '../book/trial.ts';
 import type { Suite } from '../harness/suite.ts';
-import { lacking, type TestCluster, type Trials, tryInOrder } from './trials.ts';
+import { type TestCluster, type Trials, tryInOrder } from './trials.ts';
 
 /** Only the example with a block device made by hand is missing. */
 const REPORT = [
@@ -31,7 +33,7 @@ export const restoredSuite: Suite = {
   scope: 'full',
   minutes: 105,
   about: 'a backup becomes a cluster in a rehearsal and on three blank machines, and etcd is restored',
-  run: inBookLab('restored', (lab, context) => tryInOrder(TRIALS, lab, context)),
+  run: tryInOrder('restored', () => TRIALS),
 };
 
 export const repositoryOf = (paths: StatePaths): string => labRepository(paths, loadPlan(paths.plan))!;
@@ -45,7 +47,7 @@ export async function takeBackup(cluster: TestCluster): Promise<string[]> {
 }
 
 async function rehearse(cluster: TestCluster): Promise<string[]> {
-  const folder = repositoryOf(cluster.lab.paths);
+  const folder = repositoryOf(cluster.paths);
   const times = () => globSync('**', { cwd: folder }).map(name => statSync(join(folder, name)).mtimeMs);
   // Two labs would compete for the processors.
   await cluster.kfs('lab', 'down', '--cut');
@@ -59,7 +61,7 @@ async function rehearse(cluster: TestCluster): Promise<string[]> {
 
 /** Leaves blank disks, and a state directory that comes from the backup. */
 export async function loseEverything(cluster: TestCluster): Promise<void> {
-  const { paths } = cluster.lab;
+  const { paths } = cluster;
   const repository = repositoryOf(paths);
   using paper = mkdtempDisposableSync(join(tmpdir(), 'kfs-paper-'));
   copyFileSync(join(paths.root, 'away/paper/passphrase'), join(paper.path, 'keys'));
@@ -73,15 +75,9 @@ export async function loseEverything(cluster: TestCluster): Promise<void> {
 async function restoreEverything(cluster: TestCluster): Promise<string[]> {
   await loseEverything(cluster);
   await cluster.kfs('plan', 'add', '2');
-  await cluster.kfs('lab', 'up', '--closed', '--no-power');
+  await cluster.kfs(...UP);
   const report = await cluster.steps('restore', 'everything');
-  const quota = await cluster.lab.inPod(
-    'deployment/writer',
-    'getfattr',
-    '-n',
-    'ceph.quota.max_bytes',
-    '/desk',
-  );
+  const quota = await cluster.inPod('deployment/writer', 'getfattr', '-n', 'ceph.quota.max_bytes', '/desk');
   return [
     ...lacking(report, ...REPORT),
     ...lacking(quota, /"8388608"/),
@@ -90,12 +86,11 @@ async function restoreEverything(cluster: TestCluster): Promise<string[]> {
 }
 
 async function restoreEtcd(cluster: TestCluster): Promise<string[]> {
-  const { lab } = cluster;
-  const refused = await lab.kfs('restore', 'etcd');
+  const refused = await cluster.attempt(['restore', 'etcd']);
   await cluster.kfs('kubeconfig', '--for=guest', '--namespace=guest');
   await cluster.steps('run', 'restore-etcd-break');
   const restored = await cluster.steps('restore', 'etcd');
-  await lab.kubectl('get', 'configmap', 'last-word', '--namespace=book');
+  await cluster.kubectl('get', 'configmap', 'last-word', '--namespace=book');
   return [
     ...lacking(refused.output, /there is nothing to restore/),
     ...lacking(restored, /The access of guest-\w+ has ended/),

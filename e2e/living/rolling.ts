@@ -1,10 +1,7 @@
-/** Slow: the work of a year on three machines that keep their data. */
-import { loadPlan } from '../../cluster/plan/load.ts';
 import { installExpiring } from '../aged/renewal.ts';
-import { asRoot, powerOn } from '../book/as-root.ts';
-import { inBookLab } from '../book/book-lab.ts';
+import { lacking } from '../book/trial.ts';
 import type { Suite } from '../harness/suite.ts';
-import { lacking, PATIENCE_MS, type TestCluster, type Trials, tryInOrder } from './trials.ts';
+import { PATIENCE_MS, type TestCluster, type Trials, tryInOrder } from './trials.ts';
 import {
   blockedUpgrade,
   buildFormer,
@@ -40,9 +37,7 @@ export const rollingSuite: Suite = {
   minutes: 160,
   about:
     'three machines upgrade, roll back, replace a disk, and shut down; with --full they renew expired certificates',
-  run: inBookLab('rolling', (lab, context) =>
-    tryInOrder({ ...TRIALS, ...(context.full && MUCH_LATER) }, lab, context),
-  ),
+  run: tryInOrder('rolling', ({ full }) => ({ ...TRIALS, ...(full && MUCH_LATER) })),
 };
 
 async function replaceDisk(cluster: TestCluster): Promise<string[]> {
@@ -69,16 +64,15 @@ for file in /var/lib/kubelet/pki/kubelet-{client,server}-current.pem; do
 done`;
 
 async function renewExpired(cluster: TestCluster): Promise<string[]> {
-  const { lab, paths } = cluster.lab;
-  const names = loadPlan(paths.plan).machines.map(({ name }) => name);
-  await installExpiring(cluster.lab, CHAPTERS_WITH_CERTIFICATES);
-  for (const name of names) await asRoot(paths.sshConfig, name, SHORTEN_KUBELET_CERTIFICATES);
+  const names = cluster.plan.machines.map(({ name }) => name);
+  await installExpiring(cluster, CHAPTERS_WITH_CERTIFICATES);
+  for (const name of names) await cluster.root(SHORTEN_KUBELET_CERTIFICATES, name);
   await cluster.kfs('shutdown');
-  for (const name of names) await lab.waitForOff(name, PATIENCE_MS);
+  for (const name of names) await cluster.lab.waitForOff(name, PATIENCE_MS);
   await cluster.kfs('lab', 'down');
   await cluster.kfs('lab', 'up', '--no-power', '--later', '400');
-  await Promise.all(names.map(name => powerOn(lab, paths.sshConfig, name)));
-  const refused = await cluster.lab.root('kfs-etcdctl endpoint health 2>&1 || true');
+  await Promise.all(names.map(name => cluster.powerOn(name)));
+  const refused = await cluster.root('kfs-etcdctl endpoint health 2>&1 || true');
   await cluster.steps('renew');
   return [...lacking(refused, /unhealthy cluster/), ...(await cluster.whenWell('health'))];
 }

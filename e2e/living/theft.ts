@@ -1,9 +1,12 @@
 /** A thief's copies of the keys open the lab's cluster before the page After a theft, and not afterwards. */
+
 import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { UP } from '../book/book-lab.ts';
+import { lacking } from '../book/trial.ts';
 import { loseEverything, repositoryOf } from './restored.ts';
-import { lacking, type TestCluster } from './trials.ts';
+import type { TestCluster } from './trials.ts';
 
 /** The reader's own key would be tried next, so only ssh's log tells which one has opened the machine. */
 const LOGIN = `login() { ssh -F "$KFS_SSH_CONFIG" -v -S none -i "$1" n1 true 2>&1 | grep "Server accepts key: $1"; }`;
@@ -30,13 +33,12 @@ try "Ceph's key" keyring keyring
 try 'the login key' login "$PWD/id_ed25519"
 try 'the passphrase' passphrase pki/restic/passphrase`;
 
-export async function replaceLoginKey(cluster: TestCluster): Promise<string[]> {
+export async function replaceLoginKey(cluster: TestCluster): Promise<void> {
   await cluster.shell(
     `${LOGIN}\ncp "$KFS_STATE/ssh/id_ed25519" "$KFS_HOME/stolen"; login "$KFS_HOME/stolen"`,
   );
   await cluster.steps('replace', 'login-key');
   await cluster.shell(`${LOGIN}\nfails login "$KFS_HOME/stolen"; login "$KFS_STATE/ssh/id_ed25519"`);
-  return [];
 }
 
 export async function replaceAllKeys(cluster: TestCluster): Promise<string[]> {
@@ -44,11 +46,11 @@ export async function replaceAllKeys(cluster: TestCluster): Promise<string[]> {
   const asThief = (script: string) => cluster.shell(`cd '${loot.path}'\n${script}`);
   const before = await asThief(`${STEAL}\n${TRY}`);
   if (before.includes('is refused')) return [before];
-  const old = repositoryOf(cluster.lab.paths);
+  const old = repositoryOf(cluster.paths);
   await cluster.kfs('backup', 'now');
   await loseEverything(cluster);
-  await cluster.kfs('lab', 'up', '--closed', '--no-power');
-  const { status, output } = await cluster.attempt('restore', 'everything', '--new-keys');
+  await cluster.kfs(...UP);
+  const { status, output } = await cluster.attemptSteps('restore', 'everything', '--new-keys');
   const after = await asThief(`${TRY}
 kubectl get secret stored-token -n book -o 'jsonpath={.data.token}' | base64 -d > renewed; token renewed
 digests() { find "$1" -type f -exec sha256sum {} + | cut -c -64 | sort -u; }
@@ -62,7 +64,7 @@ kfs backup check --all`);
       /status 1$/,
     ),
     ...lacking(after, /^(?!.* opens)/s, /have stayed: \[\]/),
-    ...(repositoryOf(cluster.lab.paths) === old ? ['the repository is the old one'] : []),
+    ...(repositoryOf(cluster.paths) === old ? ['the repository is the old one'] : []),
     ...(await cluster.changes('the machine', "etcd's cluster", "Ceph's cluster")),
   ];
 }

@@ -2,13 +2,11 @@
  * Deletes an application with two volumes, a Secret, and a database, and gets it back. The lab needs backups and
  * CloudNativePG, and `withFlux` needs GitOps. By hand: `node e2e/living/undo.ts STATE PROOF…`, in the order of `UNDO`.
  */
-import { execa } from 'execa';
-import { type StatePaths, statePaths } from '../../runner/state.ts';
-
-type Proof = (paths: StatePaths, signal: AbortSignal) => Promise<string[]>;
+import type { BookLab } from '../book/book-lab.ts';
+import { proveByHand } from './trials.ts';
 
 /** `100M` is no whole number of MiB, so the volume is larger than the request. */
-const PRELUDE = `. "$0"; namespace=$1 instances=$2
+const PRELUDE = `set -E -o pipefail
 trap 'echo "failed: $BASH_COMMAND"' ERR
 here() { kubectl --namespace="$namespace" "$@"; }
 undo() { kfs --state "$KFS_STATE" "$@" < /dev/null; }
@@ -78,25 +76,9 @@ discard_retained() {
 }`;
 
 const proof =
-  (script: string, namespace = 'pantry', instances = 2): Proof =>
-  async ({ env }, cancelSignal) => {
-    const words = [
-      '-Eeo',
-      'pipefail',
-      '-c',
-      `exec 2>&1; ${PRELUDE}\n${script}`,
-      env,
-      namespace,
-      `${instances}`,
-    ];
-    const shown = import.meta.main ? (['pipe', 'inherit'] as const) : 'pipe';
-    const { failed, stdout } = await execa('bash', words, {
-      stdin: 'ignore',
-      stdout: shown,
-      reject: false,
-      cancelSignal,
-    });
-    return failed ? [String(stdout).split('\n').slice(-40).join('\n')] : [];
+  (script: string, namespace = 'pantry', instances = 2) =>
+  async (lab: BookLab): Promise<void> => {
+    await lab.shell(`namespace=${namespace} instances=${instances}\n${PRELUDE}\n${script}`);
   };
 
 /** After the failover, the first instance is a standby. */
@@ -216,13 +198,4 @@ discard_retained`,
 
 export const UNDO = { deploy, fromTrash, rollBack, fromBackup, remove, withFlux };
 
-if (import.meta.main) {
-  const [state, ...names] = process.argv.slice(2);
-  if (!state || names.length === 0 || !names.every(name => name in UNDO))
-    throw new Error(`usage: undo.ts STATE PROOF…, out of: ${Object.keys(UNDO).join(' ')}`);
-  for (const name of names as (keyof typeof UNDO)[]) {
-    const wrong = await UNDO[name](statePaths(state), new AbortController().signal);
-    console.log(`${name} ${wrong.length > 0 ? 'FAILED' : 'holds'}`);
-    if (wrong.length > 0) process.exit(1);
-  }
-}
+if (import.meta.main) await proveByHand(UNDO);

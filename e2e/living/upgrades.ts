@@ -1,70 +1,63 @@
 /** The trials of the suite `rolling` that upgrade: three machines with ledgers, built with the former versions. */
+
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { setInPlan } from '../../cluster/plan/edit.ts';
 import { VERSIONS } from '../../cluster/plan/versions.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { loadFormer } from '../../software/former.ts';
-import { asRoot } from '../book/as-root.ts';
+import { UP } from '../book/book-lab.ts';
 import { shortestWay } from '../book/shortest-way.ts';
-import { putIn } from '../upgraded/mine.ts';
+import { lacking } from '../book/trial.ts';
 import { EXAMPLE, startWriter, verifyCommits } from './commits.ts';
-import { lacking, type TestCluster } from './trials.ts';
+import type { TestCluster } from './trials.ts';
 
 const MACHINES = ['n1', 'n2', 'n3'];
 export const FORMER = Object.fromEntries(loadFormer().map(({ name, version }) => [name, version]));
 
 export async function buildFormer(cluster: TestCluster): Promise<string[]> {
   const ids = shortestWay(await compileBook(CHECKOUT), 'drill-pauses', MACHINES.length);
-  await cluster.kfs('lab', 'up', '--closed', '--no-power');
+  await cluster.kfs(...UP);
   await cluster.kfs('plan', 'add', 'name=n2', 'name=n3,data=system');
-  await cluster.kfs('lab', 'up', '--closed', '--no-power');
-  appendFileSync(cluster.lab.paths.plan, `versions: ${JSON.stringify(FORMER)}\n`);
+  await cluster.kfs(...UP);
+  appendFileSync(cluster.paths.plan, `versions: ${JSON.stringify(FORMER)}\n`);
   await cluster.kfs('run', ...ids, '--destroy', ...MACHINES);
-  await putIn(cluster.lab);
-  await cluster.remember();
+  await cluster.fill();
   return running(cluster, FORMER);
 }
 
 /** From here on, each trial also asks for the database's commits. */
 export async function startDatabase(cluster: TestCluster): Promise<string[]> {
   await cluster.kfs('lab', 'applications');
-  setInPlan(cluster.lab.paths.plan, ['operators'], ['cloudnative-pg']);
+  setInPlan(cluster.paths.plan, ['operators'], ['cloudnative-pg']);
   await cluster.kfs('run', '--from', 'apps-cluster', '--to', 'apps-crane');
   await cluster.steps('run', 'living-with-it/operators');
-  await startWriter(cluster.lab.paths, EXAMPLE, cluster.signal);
+  await startWriter(cluster, EXAMPLE);
   return cluster.changes();
 }
 
 export async function blockedUpgrade(cluster: TestCluster): Promise<string[]> {
-  const { lab } = cluster;
-  const text = readFileSync(lab.paths.plan, 'utf8');
-  writeFileSync(lab.paths.plan, text.replace('"1.36.8"', '"1.38.0"'));
-  const skipped = await lab.kfs('upgrade');
-  writeFileSync(lab.paths.plan, text.replace(/^versions:.*\n/m, ''));
+  const text = readFileSync(cluster.paths.plan, 'utf8');
+  writeFileSync(cluster.paths.plan, text.replace('"1.36.8"', '"1.38.0"'));
+  const skipped = await cluster.attempt(['upgrade']);
+  writeFileSync(cluster.paths.plan, text.replace(/^versions:.*\n/m, ''));
 
-  await on(cluster, 'n2', 'systemd-run --unit=sick --wait false || true');
-  const unwell = await lab.kfs('upgrade');
-  await on(cluster, 'n2', 'systemctl reset-failed sick');
+  await cluster.root('systemd-run --unit=sick --wait false || true', 'n2');
+  const unwell = await cluster.attempt(['upgrade']);
+  await cluster.root('systemctl reset-failed sick', 'n2');
   const unchanged = await running(cluster, FORMER);
 
   await cluster.kfs('run', 'drill-calm-pauses');
-  await lab.kubectl(
-    'create',
-    'poddisruptionbudget',
-    'strict',
-    '--namespace=book',
-    '--selector=app=writer',
-    '--min-available=1',
-  );
-  const blocked = await cluster.attempt('upgrade');
-  await lab.kubectl('delete', 'poddisruptionbudget', 'strict', '--namespace=book');
+  const budget = ['poddisruptionbudget', 'strict', '--namespace=book'];
+  await cluster.kubectl('create', ...budget, '--selector=app=writer', '--min-available=1');
+  const blocked = await cluster.attemptSteps('upgrade');
+  await cluster.kubectl('delete', ...budget);
   return [
     ...lacking(skipped.output, /1\.36\.8 → 1\.38\.0 would skip a minor version/),
     ...lacking(unwell.output, /BAD +units +failed: sick/),
     ...unchanged,
     ...lacking(blocked.output, /the budget book\/strict allows no eviction/),
-    ...(/SchedulingDisabled/.test(await lab.kubectl('get', 'nodes')) ? ['a node is still cordoned'] : []),
+    ...(/SchedulingDisabled/.test(await cluster.kubectl('get', 'nodes')) ? ['a node is still cordoned'] : []),
   ];
 }
 
@@ -93,7 +86,7 @@ export async function tryRoot(cluster: TestCluster): Promise<string[]> {
 export async function upgradeOs(cluster: TestCluster): Promise<string[]> {
   await cluster.steps('upgrade', '--os');
   const lost = await nothingLost(cluster, 'os');
-  for (const name of MACHINES) await on(cluster, name, 'systemctl disable --now kfs-ledger.service');
+  for (const name of MACHINES) await cluster.root('systemctl disable --now kfs-ledger.service', name);
   return [...lacking(await rootsOf(cluster), /^root-b root-b root-b$/), ...lost];
 }
 
@@ -105,12 +98,9 @@ export async function failTrials(cluster: TestCluster): Promise<string[]> {
   return [...(after === before ? [] : [`the roots were ${before}, and are ${after}`]), ...lost];
 }
 
-const on = (cluster: TestCluster, machine: string, script: string): Promise<string> =>
-  asRoot(cluster.lab.paths.sshConfig, machine, script);
-
 async function rootsOf(cluster: TestCluster): Promise<string> {
-  const roots = await Promise.all(MACHINES.map(name => on(cluster, name, 'findmnt -no PARTLABEL /')));
-  return roots.map(root => root.trim()).join(' ');
+  const roots = await Promise.all(MACHINES.map(name => cluster.root('findmnt -no PARTLABEL /', name)));
+  return roots.join(' ');
 }
 
 const UNITS = {
@@ -125,7 +115,7 @@ async function running(cluster: TestCluster, versions: Record<string, string>): 
   for (const machine of MACHINES)
     for (const [component, units] of Object.entries(UNITS))
       for (const unit of units) {
-        const said = await on(cluster, machine, `/proc/$(systemctl show -P MainPID ${unit})/exe --version`);
+        const said = await cluster.root(`/proc/$(systemctl show -P MainPID ${unit})/exe --version`, machine);
         if (!said.includes(versions[component]!)) wrong.push(`${unit} on ${machine} is ${said.trim()}`);
       }
   return wrong;
@@ -134,8 +124,6 @@ async function running(cluster: TestCluster, versions: Record<string, string>): 
 /** Also prints the ledgers' pauses since the last call. Their length is a goal, so it decides nothing. */
 async function nothingLost(cluster: TestCluster, name: string): Promise<string[]> {
   const wrong = await cluster.whenWell('run', 'drill-recovered', '--force');
-  process.stdout.write(await cluster.program('pauses', name, cluster.lab.paths.sshConfig, ...MACHINES));
-  const commits = await verifyCommits(cluster.lab.paths, EXAMPLE, cluster.signal);
-  process.stdout.write(`${commits.summary}\n`);
-  return [...wrong, ...commits.wrong];
+  console.log(await cluster.program('pauses', [name, cluster.paths.sshConfig, ...MACHINES]));
+  return [...wrong, ...(await verifyCommits(cluster, EXAMPLE))];
 }

@@ -1,13 +1,9 @@
 /** Things that are done to the lab of a test: by the test itself, or as the book prints them. */
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
+import { execa } from 'execa';
 import { CHECKOUT } from '../../runner/state.ts';
 import type { BookLab } from '../book/book-lab.ts';
 import type { Deed } from './deeds.ts';
 import { bookIn } from './table.ts';
-
-const run = promisify(execFile);
-const MOST_BYTES = 64 * 2 ** 20;
 
 /** Something that is done: as root on the machine, or on the workstation, in the state directory. */
 export type Act = { machine: string } | { workstation: string };
@@ -23,20 +19,18 @@ sleep 1; systemctl is-active thief.service`,
 export async function act(lab: BookLab, what: Act): Promise<string> {
   if ('machine' in what) return lab.root(what.machine);
   const { root, plan, sshConfig } = lab.paths;
-  const environment = {
-    ...process.env,
+  const env = {
     ...{ KFS_STATE: root, KFS_PLAN: plan, KFS_SSH_CONFIG: sshConfig, KFS_BOOK: CHECKOUT },
     PATH: `${root}/bin:${CHECKOUT}:${process.env.PATH}`,
   };
   // Not on bash's standard input: an ssh in it would take what comes after for its own. That is a socket, for which
   // bash believes that it was called from another computer, and would read a person's settings.
-  const done = run('bash', ['--norc', '-euo', 'pipefail', '-c', what.workstation], {
+  const { stdout, stderr } = await execa({
     cwd: root,
-    env: environment,
-    maxBuffer: MOST_BYTES,
-  });
-  done.child.stdin?.end();
-  const { stdout, stderr } = await done;
+    env,
+    input: '',
+    stripFinalNewline: false,
+  })`bash --norc -euo pipefail -c ${what.workstation}`;
   return stdout + stderr;
 }
 
@@ -59,7 +53,7 @@ export async function doAsPrinted(lab: BookLab, chapter: string, deed: Deed): Pr
 async function runSection(lab: BookLab, chapter: string, title: string): Promise<string | undefined> {
   const steps = await stepsBelow(chapter, title);
   if (steps.length === 0) return `${chapter} has no steps below the heading "${title}"`;
-  const ended = await lab.kfs('run', ...steps, '--force');
+  const ended = await lab.attempt(['run', ...steps, '--force']);
   return ended.status === 0 ? undefined : `"${title}" cannot be run again:\n${ended.output}`;
 }
 

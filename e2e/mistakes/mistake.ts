@@ -1,13 +1,13 @@
 /** A mistake that readers make: brought about, seen, found in the chapter's own table, mended. */
-import { setTimeout as sleep } from 'node:timers/promises';
-import type { BookLab, Ended } from '../book/book-lab.ts';
+
+import type { BookLab } from '../book/book-lab.ts';
+import { soon } from '../book/trial.ts';
 import { type Act, act, doAsPrinted } from './act.ts';
 import { deedsOf } from './deeds.ts';
 import { patternOf, todoOf } from './table.ts';
 
 /** For so long what was mended may take to come back. */
-const PATIENCE_MS = 2 * 60_000;
-const PAUSE_MS = 3000;
+const PATIENCE = { timeout: 2 * 60_000, pause: 3000 };
 
 export interface Mistake {
   /** What somebody has done, in a sentence. */
@@ -36,21 +36,21 @@ export interface Mistake {
 /** What is wrong with it; empty when all is as it should be. */
 export async function tryMistake(lab: BookLab, mistake: Mistake): Promise<string[]> {
   const { chapter, row, make, try: tried, ask, tidy, holds = tried } = mistake;
-  const kfs = (args: string[]) => lab.kfs(...args.map(word => word.replace(/^STATE\b/, lab.state)));
+  const words = (args: string[]) => args.map(word => word.replace(/^STATE\b/, lab.state));
   const wrong: string[] = [];
   const todo = await todoOf(chapter, row);
   if (!todo) wrong.push(`the table of ${chapter} has no row \`${row}\` with a cure`);
   try {
     if (make) await act(lab, make);
-    const failed = await kfs(tried);
+    const failed = await lab.attempt(words(tried));
     if (failed.status === 0) wrong.push('it does not fail');
     const seen = failed.output + (ask ? await act(lab, ask) : '');
     if (!patternOf(row).test(seen)) wrong.push(`\`${row}\` is not seen in:\n${seen}`);
   } finally {
     wrong.push(...(await mend(lab, mistake, todo)));
   }
-  const mended = await soon(() => kfs(holds));
-  if (mended.status !== 0) wrong.push(`the cure does not help:\n${mended.output}`);
+  for (const output of await soon(() => lab.problems(...words(holds)), PATIENCE))
+    wrong.push(`the cure does not help:\n${output}`);
   if (tidy) await act(lab, tidy);
   return wrong;
 }
@@ -68,14 +68,4 @@ async function mend(lab: BookLab, { chapter, row, cure, hands }: Mistake, todo =
     if (fault) wrong.push(fault);
   }
   return wrong;
-}
-
-/** Asks until it is well or the time is over. */
-async function soon(ask: () => Promise<Ended>): Promise<Ended> {
-  const end = Date.now() + PATIENCE_MS;
-  for (;;) {
-    const ended = await ask();
-    if (ended.status === 0 || Date.now() > end) return ended;
-    await sleep(PAUSE_MS);
-  }
 }

@@ -1,12 +1,13 @@
 /** After a full run: no secret is in what the runner keeps, in what the machine logs, or was on a command line. */
+
 import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { StatePaths } from '../../runner/state.ts';
-import { asRoot } from '../book/as-root.ts';
+import type { BookLab } from '../book/book-lab.ts';
 import type { Counts } from '../harness/suite.ts';
 import { type ArgvWatch, watchArguments } from './argv-watch.ts';
-import { secretsOfCluster } from './cluster.ts';
+import { secretsOfList } from './cluster.ts';
 import type { Secret } from './needles.ts';
 import { type Find, Search } from './search.ts';
 import { FILES_WITH_SECRETS, secretsOfMachine, secretsOfState } from './values.ts';
@@ -23,13 +24,14 @@ const LOGS = {
 export const watchMachine = (paths: StatePaths): ArgvWatch => watchArguments(paths.sshConfig, MACHINE);
 
 /** Each place that was looked through is a test. `more` are files that the run has written elsewhere. */
-export async function searchSecrets(paths: StatePaths, watch: ArgvWatch, more: string[]): Promise<Counts> {
+export async function searchSecrets(lab: BookLab, watch: ArgvWatch, more: string[]): Promise<Counts> {
   const seen = await watch.end();
-  const root = (script: string) => asRoot(paths.sshConfig, MACHINE, script);
+  const { paths } = lab;
   using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-secrets-'));
   const scratch = folder.path;
-  const machine = secretsOfMachine(MACHINE, await root(FILES_WITH_SECRETS));
-  const secrets = [...secretsOfState(paths), ...machine, ...(await secretsOfCluster(paths))];
+  const machine = secretsOfMachine(MACHINE, await lab.root(FILES_WITH_SECRETS));
+  const listed = await lab.kubectl('get', 'secrets', '--all-namespaces', '--output=json');
+  const secrets = [...secretsOfState(paths), ...machine, ...secretsOfList(listed)];
   const search = new Search(secrets, scratch);
   const places: Record<string, string> = {
     'the journal and its transcripts': join(paths.journal, '..'),
@@ -38,7 +40,8 @@ export async function searchSecrets(paths: StatePaths, watch: ArgvWatch, more: s
     'command lines here': keep(scratch, 'here', seen.here),
     'command lines on the machine': keep(scratch, 'machine', seen.machine),
   };
-  for (const [name, script] of Object.entries(LOGS)) places[name] = keep(scratch, name, await root(script));
+  for (const [name, script] of Object.entries(LOGS))
+    places[name] = keep(scratch, name, await lab.root(script));
   const blind = blindTo(search, secretsOfState(paths), paths);
   const results = Object.entries(places).map(([name, path]) => report(name, search.in(path)));
   process.stdout.write(

@@ -1,7 +1,3 @@
-/** The data of the cluster's Secrets, as far as it is secret. */
-import { join } from 'node:path';
-import { execa } from 'execa';
-import type { StatePaths } from '../../runner/state.ts';
 import type { Secret } from './needles.ts';
 import { secretsOfPem } from './values.ts';
 
@@ -17,13 +13,6 @@ const TOKEN = { type: 'bootstrap.kubernetes.io/token', key: 'token-secret' };
 
 /** A word that nobody guesses. The book itself writes others, in plain sight, to show what becomes of them. */
 const UNGUESSED = /^[\x21-\x7e]{16,}$/;
-
-/** By the reader's own kubectl. Rejects when it fails. */
-export async function secretsOfCluster(paths: StatePaths): Promise<Secret[]> {
-  const kubectl = join(paths.root, 'bin', 'kubectl');
-  const { stdout } = await execa(kubectl, ['get', 'secrets', '--all-namespaces', '--output=json']);
-  return secretsOfList(stdout);
-}
 
 /** What `kubectl get secrets --output=json` prints: private keys, and words that nobody guesses. */
 export function secretsOfList(json: string): Secret[] {

@@ -1,5 +1,3 @@
-/** What a reader has put into his cluster, in each place that keeps something. */
-import { asRoot } from '../book/as-root.ts';
 import type { BookLab } from '../book/book-lab.ts';
 
 const WORD = 'kept from the first edition';
@@ -34,7 +32,7 @@ export async function putIn(lab: BookLab): Promise<void> {
 /** Through the registry of this machine, into the images that all machines share. */
 export async function storeImage(lab: BookLab, machine: string, name: string): Promise<void> {
   const store = `${REGISTRY}\ncrane copy localhost:5001/pause:1.0.0 localhost:5001/${name}\n${CLOSED}`;
-  await asRoot(lab.paths.sshConfig, machine, store);
+  await lab.root(store, machine);
 }
 
 /** Each thing as it is now; rejects when one can't be read. */

@@ -1,5 +1,3 @@
-/** The volume of the pod `single`, which the second edition mounts with its FlexVolume script. */
-import { asRoot } from '../book/as-root.ts';
 import type { BookLab } from '../book/book-lab.ts';
 
 const WORD = 'kept in the volume of the script';
@@ -24,19 +22,12 @@ export async function writeToScriptVolume(lab: BookLab): Promise<void> {
 export async function followsToNewNode(lab: BookLab): Promise<string[]> {
   const driver = await lab.kubectl('get', 'pv/single', '--output=jsonpath={.spec.flexVolume.driver}');
   if (driver !== 'kfs/rbd') return [`the volume has the driver “${driver}”`];
-  const fenced = await lab.kubectl(
-    'get',
-    'pvc',
-    '--namespace=book',
-    '--selector=kfs/fenced',
-    '--output=name',
-  );
+  const fenced = await lab.kubectl('get', 'pvc', '--namespace=book', '--selector=kfs/fenced', '-o', 'name');
   if (!fenced.includes('/single')) return ["the claim lacks its label, so its pod can't leave a silent node"];
   const former = await machineOfPod(lab);
   const target = MACHINES.findLast(machine => machine !== former)!;
-  await asRoot(lab.paths.sshConfig, target, `rm --recursive ${FILES.join(' ')}`);
-  const { status, output } = await lab.kfs('run', 'storage-older-volumes', '--on', target, '--force');
-  if (status !== 0) return [output];
+  await lab.root(`rm --recursive ${FILES.join(' ')}`, target);
+  await lab.kfs('run', 'storage-older-volumes', '--on', target, '--force');
   await sendPod(lab, former, target);
   const seen = `${await inPod(lab, 'cat /data/mine')} on ${await machineOfPod(lab)}`;
   return seen === `${WORD} on ${target}` ? [] : [`the pod shows “${seen}”`];

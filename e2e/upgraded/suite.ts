@@ -1,19 +1,21 @@
 /** Slow: a cluster that an earlier edition has built comes along to this one, with everything on its disks. */
+
 import { mkdtempDisposableSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setInPlan } from '../../cluster/plan/edit.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
-import { inBookLab } from '../book/book-lab.ts';
+import { succeeded, UP } from '../book/book-lab.ts';
 import { shortestWay } from '../book/shortest-way.ts';
+import { lacking } from '../book/trial.ts';
 import { suiteOf } from '../harness/parts.ts';
 import { failure, type Part } from '../harness/suite.ts';
-import { lacking, succeeded, type TestCluster, type Trials, tryInOrder } from '../living/trials.ts';
+import { type TestCluster, type Trials, tryInOrder } from '../living/trials.ts';
 import { cacheIsFreed } from './cache.ts';
 import { EDITIONS, type Edition, unpack, whyAbsent } from './edition.ts';
 import { formerSteps } from './former-book.ts';
-import { putIn, storeImage } from './mine.ts';
+import { storeImage } from './mine.ts';
 import { followsToNewNode, writeToScriptVolume } from './script-volume.ts';
 
 const MACHINES = ['n1', 'n2', 'n3'];
@@ -54,7 +56,7 @@ function partOf(edition: Edition, alwaysFull = false): Part {
       const absent = whyAbsent(edition);
       if (absent) return failure(`didn't run: ${absent}`);
       const trials = trialsOf(edition, alwaysFull || context.full);
-      return inBookLab('upgraded', lab => tryInOrder(trials, lab, context))(context);
+      return tryInOrder('upgraded', () => trials)(context);
     },
   };
 }
@@ -67,13 +69,13 @@ function trialsOf(edition: Edition, full = false): Trials {
     'the upgrade loses nothing, and leaves nothing to upgrade': upgrade,
     'the new pages run, and lose nothing': cluster => catchUp(before, after, cluster),
     ...(before > 1 && {
-      "the script's volume follows its pod to a new node": ({ lab }) => followsToNewNode(lab),
+      "the script's volume follows its pod to a new node": followsToNewNode,
     }),
     ...(after > 1 && {
-      'a new machine stores an image': ({ lab }) => storeImage(lab, 'n3', 'other:1').then(() => []),
+      'a new machine stores an image': cluster => storeImage(cluster, 'n3', 'other:1'),
       'a second run changes nothing': cluster => runAgain(after, cluster),
       'three machines meet the CIS benchmark': cluster => passes(cluster, 'cis'),
-      'cached files are freed before the kubelet ends pods for them': ({ lab }) => cacheIsFreed(lab),
+      'cached files are freed before the kubelet ends pods for them': cacheIsFreed,
     }),
   };
 }
@@ -87,18 +89,21 @@ async function runAgain(machines: number, cluster: TestCluster): Promise<string[
 }
 
 /** The lab is today's, because earlier ones can't be closed. */
-async function build(edition: Edition, machines: number, cluster: TestCluster): Promise<string[]> {
-  const { lab } = cluster;
+async function build(edition: Edition, machines: number, cluster: TestCluster): Promise<void> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-edition-'));
   const book = folder.path;
   unpack(edition, book);
   const earlier = async (...args: string[]) => {
     // Today's lab has written both, and no earlier edition had a format number.
-    setInPlan(lab.paths.plan, ['format'], null);
-    rmSync(lab.paths.about, { force: true });
-    return succeeded(await (edition.adapt ? lab.kfs('--book', book, ...args) : lab.kfsOf(book, ...args)));
+    setInPlan(cluster.paths.plan, ['format'], null);
+    rmSync(cluster.paths.about, { force: true });
+    return succeeded(
+      await (edition.adapt
+        ? cluster.attempt(['--book', book, ...args])
+        : cluster.attempt(args, join(book, 'kfs'))),
+    );
   };
-  const up = () => cluster.kfs('lab', 'up', '--closed', '--no-power', '--disk', edition.disk);
+  const up = () => cluster.kfs(...UP, '--disk', edition.disk);
 
   await up();
   if (machines > 1) {
@@ -107,17 +112,10 @@ async function build(edition: Edition, machines: number, cluster: TestCluster): 
   }
   // Without --fresh, the earlier program could restore a saved chapter in a lab of its own, which is open.
   await earlier('run', '--to', 'plan', '--fresh');
-  await earlier(
-    'run',
-    ...(await stepsFor(machines, book)),
-    '--fresh',
-    '--destroy',
-    ...MACHINES.slice(0, machines),
-  );
-  await putIn(lab);
-  if (machines > 1) await writeToScriptVolume(lab);
-  await cluster.remember();
-  return [];
+  const ids = await stepsFor(machines, book);
+  await earlier('run', ...ids, '--fresh', '--destroy', ...MACHINES.slice(0, machines));
+  await cluster.fill();
+  if (machines > 1) await writeToScriptVolume(cluster);
 }
 
 async function upgrade(cluster: TestCluster): Promise<string[]> {

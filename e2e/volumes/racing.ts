@@ -1,16 +1,18 @@
 /** Two nodes mount one volume, and the driver of the first pauses after each of its commands in turn. */
+
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import type { BookLab } from '../book/book-lab.ts';
 
 /** Sends an order to the function `racer` of `on-node.py`, and resolves with its answer. */
 type Ask = (order: string) => Promise<string>;
 
 /** Rejects if both nodes get the volume, or if the volume loses a write. */
-export async function race(sshConfig: string, signal?: AbortSignal): Promise<void> {
-  await using slow = await racer(sshConfig, 'n1', signal);
-  await using fast = await racer(sshConfig, 'n2', signal);
+export async function race(lab: BookLab): Promise<void> {
+  await using slow = await racer(lab, 'n1');
+  await using fast = await racer(lab, 'n2');
   await fast.ask('create');
   assert.equal(await fast.ask('stage 0'), 'mounted');
   await fast.ask('vanish');
@@ -33,15 +35,11 @@ async function round(slow: Ask, fast: Ask, commands: number): Promise<boolean> {
   return begun === 'paused';
 }
 
-async function racer(
-  sshConfig: string,
-  machine: string,
-  signal?: AbortSignal,
-): Promise<{ ask: Ask } & AsyncDisposable> {
+async function racer({ paths, signal }: BookLab, machine: string): Promise<{ ask: Ask } & AsyncDisposable> {
   // Standard input carries the orders, so the program goes in an argument.
   const program = readFileSync(join(import.meta.dirname, 'on-node.py'), 'base64');
   const command = `sudo python3 -c "$(echo ${program} | base64 --decode)" racer`;
-  const ssh = execa('ssh', ['-F', sshConfig, machine, command], {
+  const ssh = execa('ssh', ['-F', paths.sshConfig, machine, command], {
     stderr: 'inherit',
     reject: false,
     cancelSignal: signal,

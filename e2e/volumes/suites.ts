@@ -1,16 +1,15 @@
 /** Slow: the class `block`, judged by Kubernetes' own tests, by hard trials, and by two real databases. */
+
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { statePaths } from '../../runner/state.ts';
 import { assignAddresses } from '../book/addresses.ts';
-import { runBook } from '../book/book-run.ts';
-import { onCluster } from '../book/cluster.ts';
+import type { BookLab } from '../book/book-lab.ts';
 import { figure } from '../book/figures.ts';
 import { whileWriting } from '../book/growing.ts';
+import { onCluster } from '../book/in-lab.ts';
 import { addMachines, joinWithRunner } from '../book/power-on.ts';
-import { holds } from '../book/trial.ts';
 import { suiteOf } from '../harness/parts.ts';
-import { type Counts, failure, type Part, runCommand, type Suite } from '../harness/suite.ts';
+import { failure, type Part, runCommand, type Suite } from '../harness/suite.ts';
 import { describe, judge } from './ginkgo.ts';
 import { race } from './racing.ts';
 
@@ -41,55 +40,44 @@ const FAULTS = {
 
 const REMOVAL = { removal: 'the databases lose no commit when their machine is taken out' };
 
-const script = (name: string, argument: string, state: string, signal: AbortSignal) =>
+const script = ({ state, signal }: BookLab, name: string, argument: string) =>
   runCommand('bash', [join(import.meta.dirname, name), argument], signal, { KFS_STATE: state });
 
-const trialsOf = (name: string, titles: Record<string, string>, state: string, signal: AbortSignal) =>
-  Object.entries(titles).map(([trial, title]) => async (): Promise<Counts> => {
-    const wrong = async () =>
-      (await script(name, trial, state, signal)) ? [`${name} ${trial} has failed`] : [];
-    return holds(title, signal, wrong);
-  });
+async function tryScript(lab: BookLab, name: string, titles: Record<string, string>): Promise<void> {
+  for (const [trial, title] of Object.entries(titles))
+    await lab.holds(title, async () =>
+      (await script(lab, name, trial)) ? [`${name} ${trial} has failed`] : [],
+    );
+}
 
-const neverTwoMounts = (state: string, signal: AbortSignal): Promise<Counts> =>
-  holds('two nodes never both mount a volume, wherever one of them pauses', signal, () =>
-    race(statePaths(state).sshConfig, signal).then(() => []),
-  );
-
-const ginkgoSuite = (name: string, file: string): Suite['run'] =>
-  onCluster(
-    name,
-    (state, { output, signal }) => [
-      async () => {
-        const status = await script(file, output, state, signal);
-        if (status !== 0) return failure(`${file} ended with status ${status}`);
-        const verdict = judge(globSync(join(output, '*.json')).map(path => readFileSync(path, 'utf8')));
-        process.stdout.write(`${describe(verdict)}The logs are in ${output}.\n`);
-        return verdict.outcome;
-      },
-    ],
-    STORAGE,
-  );
+async function tryGinkgo(lab: BookLab, file: string): Promise<void> {
+  const { output } = lab.context;
+  const status = await script(lab, file, output);
+  if (status !== 0) return lab.add(failure(`${file} ended with status ${status}`));
+  const verdict = judge(globSync(join(output, '*.json')).map(path => readFileSync(path, 'utf8')));
+  console.log(`${describe(verdict)}The logs are in ${output}.`);
+  lab.add(verdict.outcome);
+}
 
 const PARTS: Part[] = [
   {
     name: 'csi-sanity',
     minutes: 40,
     about: "the driver for block devices against the CSI specification's own tests",
-    run: ginkgoSuite('csi-sanity', 'sanity.sh'),
+    run: onCluster('csi-sanity', lab => tryGinkgo(lab, 'sanity.sh'), STORAGE),
   },
   {
     name: 'csi-storage',
     minutes: 80,
     about:
       "Kubernetes' external storage tests for the class block, with snapshots, clones, growth, and fsGroup",
-    run: ginkgoSuite('csi-storage', 'external.sh'),
+    run: onCluster('csi-storage', lab => tryGinkgo(lab, 'external.sh'), STORAGE),
   },
   {
     name: 'failures',
     minutes: 60,
     about: 'the class block with a killed driver, a damaged volume, a full pool, and a shutdown; its figures',
-    run: onCluster('volumes', (state, { signal }) => trialsOf('trials.sh', TRIALS, state, signal), STORAGE),
+    run: onCluster('volumes', lab => tryScript(lab, 'trials.sh', TRIALS), STORAGE),
   },
 ];
 
@@ -108,20 +96,19 @@ export const databasesSuite: Suite = {
   minutes: 155,
   about:
     'a cluster grows, and PostgreSQL and SQLite keep every commit through five failures and the removal of their machine',
-  run: onCluster('databases', (state, { signal, output }) => [
-    () => addMachines(state, ['2'], [], signal),
-    () =>
-      whileWriting(state, figure(output, 'growing'), () =>
-        runBook(state, ['--to', GROWN, '--prove', '--destroy', 'n2', 'n3'], signal),
-      ),
-    () => runBook(state, ['--from', GROWN, '--to', 'scale-ledger-leaves', '--prove'], signal),
-    () => neverTwoMounts(state, signal),
-    ...trialsOf('databases.sh', FAULTS, state, signal),
-    () => addMachines(state, ['roles=storage+node'], [], signal),
-    () => joinWithRunner(state, ['n4'], signal),
-    () => assignAddresses(state, ['n1', 'n2', 'n3'], signal),
+  run: onCluster('databases', async lab => {
+    await addMachines(lab, ['2']);
+    await whileWriting(lab, figure(lab.context.output, 'growing'), () =>
+      lab.runBook('--to', GROWN, '--prove', '--destroy', 'n2', 'n3'),
+    );
+    await lab.runBook('--from', GROWN, '--to', 'scale-ledger-leaves', '--prove');
+    await lab.holds('two nodes never both mount a volume, wherever one of them pauses', race);
+    await tryScript(lab, 'databases.sh', FAULTS);
+    await addMachines(lab, ['roles=storage+node']);
+    await joinWithRunner(lab, ['n4']);
+    await assignAddresses(lab, ['n1', 'n2', 'n3']);
     // Last, because `kfs lab up` refuses a plan with fewer machines while the lab runs.
-    ...trialsOf('databases.sh', REMOVAL, state, signal),
-    () => runBook(state, ['scale-members', '--force'], signal),
-  ]),
+    await tryScript(lab, 'databases.sh', REMOVAL);
+    await lab.runBook('scale-members', '--force');
+  }),
 };

@@ -2,24 +2,16 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { bookFolder } from '../runner/book/testing/books.ts';
+import { ownBook } from '../cluster/testing/kfs.ts';
+import { fence } from '../runner/book/testing/books.ts';
 import { namespacesDenied, unshareProgram } from '../software/builder/namespaces.ts';
 
 const OWN_MOUNTS = ['--user', '--map-root-user', '--mount'];
 const skip = namespacesDenied(OWN_MOUNTS)?.why;
 
-const PAGE = `---
-title: One
----
-
-\`\`\`sh show="count" on="workstation"
-seq 1000000
-\`\`\`
-`;
-
 /** What the script prints, with the state directory on a file system of 2 MiB, `$disk`. */
 function onSmallDisk(t: TestContext, script: string): string {
-  const book = bookFolder(t, { 'content/docs/1/1-one.mdx': PAGE, 'disk/.keep': '' });
+  const { book } = ownBook(t, fence('show="count" on="workstation"', 'seq 1000000'), { 'disk/.keep': '' });
   const prepare = `exec 2>&1; node=$0 main=$1 book=$2 disk=$2/disk; mount -t tmpfs -o size=2m none "$disk" || exit
     kfs() { "$node" "$main" --state "$disk" --book "$book" "$@"; }`;
   const args = [`${prepare}\n${script}`, process.execPath, join(import.meta.dirname, 'main.ts'), book];

@@ -2,13 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { after, before, describe, test } from 'node:test';
 import { execa } from 'execa';
 import { findProgram } from '../base/host-packages.ts';
+import { replaceFile } from '../base/replace-file.ts';
 import { cannotRunSshd, eventually, TestSshd } from '../runner/machine/testing/sshd.ts';
 import { openChromium } from '../runner/publish/pdf/chromium.ts';
 import { chromiumPath } from '../runner/publish/pdf/chromium-path.ts';
@@ -26,10 +27,6 @@ describe('the runbook of the appendix', { skip: cannotRunSshd() }, () => {
   const env = { PATH: `${dir}/bin:${CHECKOUT}:${process.env.PATH}`, KFS_STATE: '', NO_COLOR: '1' };
   const hosts: Record<string, TestSshd> = {};
 
-  const write = (file: string, text: string, mode = 0o644) => {
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, text, { mode });
-  };
   const shell = (script: string, cwd = book) =>
     execa('bash', ['-ec', script], { cwd, env, all: true, reject: false, stdin: 'ignore' });
   const succeeds = async (script: string, cwd?: string) => {
@@ -44,14 +41,14 @@ describe('the runbook of the appendix', { skip: cannotRunSshd() }, () => {
       .map(({ step, subject, status }) => `${step} ${subject} ${status}`);
 
   before(async () => {
-    for (const [name, text] of LISTINGS) if (name.startsWith('content/')) write(join(book, name), text);
+    for (const [name, text] of LISTINGS) if (name.startsWith('content/')) replaceFile(join(book, name), text);
     for (const name of ['web1', 'web2']) hosts[name] = await TestSshd.start();
     const config = Object.entries(hosts).map(([name, sshd]) =>
       readFileSync(sshd.configFile, 'utf8').replace(`Host ${sshd.name}`, `Host ${name}`),
     );
-    write(join(dir, 'ssh-config'), config.join(''));
+    replaceFile(join(dir, 'ssh-config'), config.join(''));
     // ssh finds ~/.ssh/config through the password file, so HOME can't move it. A later -F would win over this one.
-    write(join(dir, 'bin/ssh'), `#!/bin/sh\nexec /usr/bin/ssh -F '${dir}/ssh-config' "$@"\n`, 0o755);
+    replaceFile(join(dir, 'bin/ssh'), `#!/bin/sh\nexec /usr/bin/ssh -F '${dir}/ssh-config' "$@"\n`, 0o755);
   });
 
   after(async () => {
@@ -79,7 +76,7 @@ describe('the runbook of the appendix', { skip: cannotRunSshd() }, () => {
   test('a change on a host is drift, and a changed value makes only its users stale', async () => {
     rmSync(pageOf('web2'));
     assert.equal((await shell(`kfs --book ${book} check`, dir)).exitCode, 1);
-    write(outline, readFileSync(outline, 'utf8').replace('Hello', '1.10'));
+    replaceFile(outline, readFileSync(outline, 'utf8').replace('Hello', '1.10'));
     assert.deepEqual(await unfinished(), ['site-page web1 stale', 'site-page web2 drifted']);
   });
 
@@ -109,14 +106,17 @@ describe('the runbook of the appendix', { skip: cannotRunSshd() }, () => {
     const health = await shell('kfs health');
     assert.equal(health.exitCode, 2);
     assert.match(health.all, /kfs health is for a Kubernetes cluster/);
-    write(join(dir, 'cluster/cluster.yaml'), '');
+    replaceFile(join(dir, 'cluster/cluster.yaml'), '');
     assert.match((await shell('KFS_STATE=../cluster kfs run')).all, /is the state directory of a cluster/);
     assert.ok(!existsSync(join(dir, 'cluster/journal')));
   });
 
   test('lint knows its roles and variables', async () => {
     const chapter = join(book, 'content/docs/setup/page.mdx');
-    write(chapter, readFileSync(chapter, 'utf8').replace('"web"', '"etcd"').replace('_MACHINE', '_ADDRESS'));
+    replaceFile(
+      chapter,
+      readFileSync(chapter, 'utf8').replace('"web"', '"etcd"').replace('_MACHINE', '_ADDRESS'),
+    );
     const { stdout } = await shell('kfs lint');
     assert.match(stdout, /unknown role `etcd`.*workstation, web, all/);
     assert.match(stdout, /doesn't define `\$KFS_ADDRESS`/);

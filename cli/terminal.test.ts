@@ -1,20 +1,15 @@
 /** `kfs run` as a person has it: in a terminal, left by Ctrl-C, read through a pipe. */
 import assert from 'node:assert/strict';
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { execa } from 'execa';
 import pty from 'node-pty';
-import { bookFolder, fence } from '../runner/book/testing/books.ts';
+import { assertFails, KFS, ownBook } from '../cluster/testing/kfs.ts';
+import { fence } from '../runner/book/testing/books.ts';
 import { eventually } from '../runner/machine/testing/sshd.ts';
-import { CHECKOUT } from '../runner/state.ts';
-
-const KFS = join(CHECKOUT, 'kfs');
 
 const CHAPTER = [
-  '---\ntitle: T\n---\n',
   fence(
     'event="secret" on="workstation" timeout="1m"',
     'read -r -s -p "Password: " word\necho "$word" >word',
@@ -29,14 +24,8 @@ const CHAPTER = [
 ].join('\n');
 
 function openBook(t: TestContext) {
-  const book = bookFolder(t, { 'content/docs/1/1-one.mdx': CHAPTER });
-  const state = join(book, 'state');
-  const argv = (...words: string[]) => ['--state', state, '--book', book, ...words];
-  const kfs = (...words: string[]) => {
-    const { status, stdout, stderr } = spawnSync(KFS, argv(...words), { encoding: 'utf8', input: '' });
-    return { status, said: stdout + stderr };
-  };
-  return { argv, kfs, work: join(state, 'work') };
+  const { kfs, paths } = ownBook(t, CHAPTER);
+  return { argv: kfs.argv, kfs, work: paths.work };
 }
 
 /** A terminal with `kfs` in it. */
@@ -63,9 +52,9 @@ test('a password that a step asks for reaches it, and is shown nowhere', { timeo
 });
 
 test('without a terminal the same step ends at once, and why is said', { timeout: 120_000 }, t => {
-  const { status, said } = openBook(t).kfs('run', 'secret');
-  assert.equal(status, 1, said);
-  assert.match(said, /failed: exit status 1: .*tried to read input, but without a terminal there is none/);
+  const { exitCode, all } = openBook(t).kfs('run', 'secret');
+  assert.equal(exitCode, 1, all);
+  assert.match(all, /failed: exit status 1: .*tried to read input, but without a terminal there is none/);
 });
 
 test('what a person has to do stands in the terminal; Enter says that it is done', {
@@ -77,7 +66,7 @@ test('what a person has to do stands in the terminal; Enter says that it is done
   assert.match(first.seen.text, /Plug in the stick\./);
   first.type('\x03');
   assert.equal(await first.exited, 130, first.seen.text);
-  assert.equal(kfs('run', 'other').status, 0, 'nothing is busy');
+  assert.equal(kfs('run', 'other').exitCode, 0, 'nothing is busy');
   const second = terminal(t, argv('run', 'stick'));
   await second.until('Press Enter');
   second.type('\r');
@@ -94,14 +83,9 @@ test('Ctrl-C leaves a step running, says so, and how it is ended', { timeout: 12
   assert.equal(await exited, 130, seen.text);
   assert.match(seen.text, /long is still running on workstation\..*run long.*stop long/s);
   assert.doesNotMatch(seen.text, /nothing to run/);
-  assert.match(
-    kfs('stop', 'other').said,
-    /none of these steps is running. Running now: long \(workstation\)/,
-  );
-  const stopped = kfs('stop', 'long');
-  assert.equal(stopped.status, 0, stopped.said);
-  assert.match(stopped.said, /long {2}workstation {2}stopped/);
-  assert.match(kfs('stop').said, /^no step is running/);
+  assert.match(kfs.ok('stop', 'other'), /none of these steps is running. Running now: long \(workstation\)/);
+  assert.match(kfs.ok('stop', 'long'), /long {2}workstation {2}stopped/);
+  assert.match(kfs.ok('stop'), /^no step is running/);
   assert.ok(!existsSync(join(work, 'went-on')));
 });
 
@@ -109,31 +93,21 @@ test('a step is stopped from another terminal while `kfs run` follows it', { tim
   const { argv, kfs } = openBook(t);
   const { until, exited, seen } = terminal(t, argv('run', '--verbose', 'long'));
   await until('begun');
-  const { status, said } = kfs('stop', '--json');
-  assert.equal(status, 0, said);
-  assert.equal(JSON.parse(said)[0].outcome, 'stopped');
+  assert.equal(JSON.parse(kfs.ok('stop', '--json'))[0].outcome, 'stopped');
   assert.equal(await exited, 1, seen.text);
 });
 
 /** Closes the pipe while the step still writes to it, however late that is. */
-async function leaveByPipe(argv: string[]) {
-  const child = spawn(KFS, argv, { stdio: ['ignore', 'pipe', 'pipe'] });
-  let told = '';
-  child.stderr.on('data', (bytes: Buffer) => {
-    told += bytes.toString();
-  });
+function leaveByPipe(argv: string[]) {
+  const child = execa(KFS, argv, { stdin: 'ignore', buffer: { stdout: false }, reject: false });
   child.stdout.on('data', (bytes: Buffer) => bytes.includes('at work') && child.stdout.destroy());
-  const [code] = await once(child, 'close');
-  return { code, told };
+  return child;
 }
 
 test('`kfs run | head` does not end as if all were well', { timeout: 120_000 }, async t => {
   const { argv, kfs } = openBook(t);
-  const { code, told } = await leaveByPipe(argv('run', '--verbose', 'talks'));
-  assert.equal(code, 130, `kfs run ended with ${code}: ${told}`);
-  assert.match(told, /talks is still running/);
-  const { status, said } = kfs('stop');
-  assert.equal(status, 0, `kfs stop ended with ${status}: ${said}`);
+  assertFails(await leaveByPipe(argv('run', '--verbose', 'talks')), 130, /talks is still running/);
+  kfs.ok('stop');
 });
 
 test('`kfs stop` asks again if the supervisor has missed its request', { timeout: 120_000 }, async t => {

@@ -2,27 +2,25 @@ import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { compileBook } from '../runner/book/compile.ts';
+import { assertNone } from '../base/testing/assert-none.ts';
 import { namesIn } from '../runner/book/named.ts';
 import { knownStepFindings } from '../runner/book/rules/known-steps.ts';
 import { CHECKOUT } from '../runner/state.ts';
 import { fillSteps, KNOWN_STEPS } from './known-steps.ts';
-
-const book = await compileBook(CHECKOUT);
+import { edition, manifest } from './testing/book.ts';
 
 test('lint names a step that a command needs and the book has lost, with its line', () => {
   const known = { ids: KNOWN_STEPS, file: join(import.meta.dirname, 'known-steps.ts') };
-  assert.deepEqual(knownStepFindings(known, book), []);
-  const steps = book.steps.filter(({ id }) => id !== 'upgrade-drain');
+  assert.deepEqual(knownStepFindings(known, manifest), []);
   const lines = readFileSync(known.file, 'utf8').split('\n');
-  const found = knownStepFindings(known, { ...book, steps }).map(({ place }) =>
+  const found = knownStepFindings(known, edition([], ['upgrade-drain'])).map(({ place }) =>
     lines[place.line - 1]?.trim(),
   );
   assert.deepEqual(found, ["drain: 'upgrade-drain',"]);
 });
 
 test('a full restore takes its order from the restore of etcd, and never leaves that part out', () => {
-  const etcd = book.procedures!['restore-etcd']!;
+  const etcd = manifest.procedures!['restore-etcd']!;
   const added = etcd.toSpliced(etcd.indexOf('restore-etcd-choose'), 0, 'new');
   assert.match(fillSteps(added).join(' '), /restore-etcd-stop new restore-etcd-choose/);
   assert.throws(() => fillSteps(etcd.filter(id => id !== 'restore-api-stop')), { code: 'book-invalid' });
@@ -33,8 +31,5 @@ test('where a message advises `kfs run`, the book has that step', () => {
     .flatMap(file => readFileSync(join(CHECKOUT, file), 'utf8').match(/kfs run( [\w/-]+)+/g) ?? [])
     .flatMap(command => command.replace(/--route \S+/, '').match(/(?<= )\w+[-/][\w/-]+/g) ?? []);
   assert.ok(advised.includes('os-stick'));
-  assert.deepEqual(
-    advised.filter(name => !namesIn(book).includes(name)),
-    [],
-  );
+  assertNone(advised, name => !namesIn(manifest).includes(name));
 });

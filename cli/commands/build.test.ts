@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { Command } from 'commander';
+import { replaceFile } from '../../base/replace-file.ts';
 import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { buildSite } from '../../runner/publish/build-site.ts';
 import { register } from './build.ts';
@@ -10,9 +11,7 @@ import { register } from './build.ts';
 const folder = tempFolder();
 
 function bookOf(name: string, chapter: string): string {
-  const docs = join(folder, name, 'content', 'docs', 'part');
-  mkdirSync(docs, { recursive: true });
-  writeFileSync(join(docs, '01-chapter.mdx'), chapter);
+  replaceFile(join(folder, name, 'content/docs/part/01-chapter.mdx'), chapter);
   return join(folder, name);
 }
 const page = (text: string): string => `---\ntitle: A chapter\n---\n\n${text}\n`;

@@ -1,24 +1,20 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { parse } from 'yaml';
 import { replaceFile } from '../../base/replace-file.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { parsePlan } from '../../cluster/plan/load.ts';
 import { ONE } from '../../cluster/plan/testing/plans.ts';
-import { CHECKOUT } from '../../runner/state.ts';
+import { kfsIn } from '../../cluster/testing/kfs.ts';
 
-const state = mkdtempSync(join(tmpdir(), "kfs kubeconfig's-"));
-after(() => rmSync(state, { recursive: true, force: true }));
-writeFileSync(join(state, 'cluster.yaml'), ONE);
+const state = join(tempFolder(), "the reader's state");
+replaceFile(join(state, 'cluster.yaml'), ONE);
 const { api } = parsePlan(ONE, 'cluster.yaml').plan!;
 
-const kubeconfig = (...words: string[]) =>
-  spawnSync(process.execPath, [join(CHECKOUT, 'cli/main.ts'), '--state', state, 'kubeconfig', ...words], {
-    encoding: 'utf8',
-  });
+const kubeconfig = (...words: string[]) => kfsIn(state)('kubeconfig', ...words);
 
 test('without keys, it names the missing one', () => {
   assert.match(kubeconfig().stderr, /kubernetes\/ca.crt is missing/);
@@ -42,8 +38,8 @@ test('it overwrites nothing', () => {
   const file = join(state, 'mine');
   writeFileSync(file, 'mine');
   for (const taken of [file, state, '/dev/stdout']) {
-    const { status, stdout, stderr } = kubeconfig(taken);
-    assert.notEqual(status, 0);
+    const { exitCode, stdout, stderr } = kubeconfig(taken);
+    assert.notEqual(exitCode, 0);
     assert.equal(stdout, '');
     assert.match(
       stderr,
@@ -60,8 +56,8 @@ test("words that were meant for somebody else's file never give the administrato
     [['--for', '', '--namespace', 'blog'], /isn't a person's name/],
   ];
   for (const [words, message] of mistakes) {
-    const { status, stdout, stderr } = kubeconfig(...words);
-    assert.deepEqual([status, stdout], [2, '']);
+    const { exitCode, stdout, stderr } = kubeconfig(...words);
+    assert.deepEqual([exitCode, stdout], [2, '']);
     assert.match(stderr, message);
   }
 });

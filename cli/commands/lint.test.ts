@@ -1,31 +1,25 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
-import { CHECKOUT } from '../../runner/state.ts';
+import { test } from 'node:test';
+import { replaceFile } from '../../base/replace-file.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
+import { assertFails, kfsIn } from '../../cluster/testing/kfs.ts';
 
-const root = realpathSync(mkdtempSync(join(tmpdir(), 'kfs-lint-')));
-after(() => rmSync(root, { recursive: true }));
-
-function kfs(...args: string[]) {
-  const env = { ...process.env, NO_COLOR: '1', KFS_STATE: join(root, 'state') };
-  const main = join(CHECKOUT, 'cli', 'main.ts');
-  return spawnSync(process.execPath, [main, ...args], { cwd: root, env, encoding: 'utf8' });
-}
+const root = realpathSync(tempFolder());
+const kfs = kfsIn(join(root, 'state'), { cwd: root });
 
 function book(name: string, text: string): string {
-  mkdirSync(join(root, name, 'one'), { recursive: true });
-  writeFileSync(join(root, name, 'one', 'a.mdx'), `---\ntitle: A\ndescription: d\n---\n\n${text}\n`);
+  replaceFile(join(root, name, 'one', 'a.mdx'), `---\ntitle: A\ndescription: d\n---\n\n${text}\n`);
   return name;
 }
 
 const GOOD = '```sh step="go" on="workstation"\necho "$KFS_CLUSTER"\n```\n\n```sh check="go"\ntrue\n```';
 
 test('kfs lint prints each finding with the path from here, and exits with 1', () => {
-  const { status, stdout } = kfs('lint', '--book', book('bad', GOOD.replace('CLUSTER', 'CLUSTR')));
-  assert.equal(status, 1);
+  const { exitCode, stdout } = kfs('lint', '--book', book('bad', GOOD.replace('CLUSTER', 'CLUSTR')));
+  assert.equal(exitCode, 1);
   assert.match(
     stdout,
     /^bad\/one\/a\.mdx:7:7: the plan doesn't define `\$KFS_CLUSTR`; .*; .* \[variable\]\n/,
@@ -34,9 +28,9 @@ test('kfs lint prints each finding with the path from here, and exits with 1', (
 });
 
 test('kfs lint --json is for programs', () => {
-  const { status, stdout } = kfs('lint', '--json', '--book', book('worse', GOOD.replace('true', 'exit')));
+  const { exitCode, stdout } = kfs('lint', '--json', '--book', book('worse', GOOD.replace('true', 'exit')));
   const result = JSON.parse(stdout) as { findings: { rule: string; place: object }[]; chapters: number };
-  assert.equal(status, 1);
+  assert.equal(exitCode, 1);
   assert.deepEqual(
     result.findings.map(({ rule, place }) => [rule, place]),
     [['exit-or-set', { file: 'worse/one/a.mdx', line: 11, column: 1 }]],
@@ -45,15 +39,13 @@ test('kfs lint --json is for programs', () => {
 });
 
 test('kfs lint says nothing of a sound book, and exits with 0', () => {
-  const { status, stdout, stderr } = kfs('lint', '--book', book('good', GOOD));
-  assert.equal(status, 0, stdout + stderr);
-  assert.equal(stdout, '1 chapter, 1 step: no problems\n');
+  assert.equal(kfs.ok('lint', '--book', book('good', GOOD)), '1 chapter, 1 step: no problems\n');
 });
 
 test('kfs export writes the scripts of a chapter, and a script runs', () => {
   book('good', GOOD);
-  const { status, stdout, stderr } = kfs('export', 'one/a', '--book', 'good', '--out', 'out');
-  assert.equal(status, 0, stderr);
+  const { exitCode, stdout, stderr } = kfs('export', 'one/a', '--book', 'good', '--out', 'out');
+  assert.equal(exitCode, 0, stderr);
   assert.equal(stdout, 'out/one-a/workstation.sh\n');
   assert.match(stderr, /there is no plan/);
   const ran = spawnSync('bash', ['out/one-a/workstation.sh'], {
@@ -63,6 +55,5 @@ test('kfs export writes the scripts of a chapter, and a script runs', () => {
   });
   assert.equal(ran.status, 0, ran.stderr);
   assert.match(ran.stdout, /already done: the check passes/);
-  const unknown = kfs('export', 'one/b', '--book', 'good');
-  assert.deepEqual([unknown.status, /has no chapter one\/b/.test(unknown.stderr)], [2, true]);
+  assertFails(kfs('export', 'one/b', '--book', 'good'), 2, /has no chapter one\/b/);
 });

@@ -1,12 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { compileBook } from '../../runner/book/compile.ts';
+import { manifest } from '../../cluster/testing/book.ts';
 import type { Runner, RunResult } from '../../runner/run/runner.ts';
-import { CHECKOUT } from '../../runner/state.ts';
 import { junit } from './junit.ts';
 
-test('among fifty machines, the report names the one that failed, with its output alone', async () => {
-  const manifest = await compileBook(CHECKOUT);
+test('among fifty machines, the report names the one that failed, with its output alone', () => {
   const transcript = (run: string) => {
     const bytes = Buffer.from(`output of ${run}`);
     return { bytes, total: bytes.length };

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { setVariable } from '../../base/testing/environment.ts';
 import type { RunStarted } from '../../runner/events.ts';
 import { CHECKOUT, DEFAULT_STATE, statePaths } from '../../runner/state.ts';
 import { leftRunning } from './left-running.ts';
@@ -13,12 +14,7 @@ const commands = (context: typeof usual): string[] =>
   [...leftRunning([long], context).matchAll(/^ {2}(kfs .*?) {3,}to /gm)].map(([, command]) => command!);
 
 test('the commands that are printed are for the same state, plan, and book, in any terminal', t => {
-  const before = process.env.KFS_STATE;
-  t.after(() => {
-    if (before === undefined) delete process.env.KFS_STATE;
-    else process.env.KFS_STATE = before;
-  });
-  delete process.env.KFS_STATE;
+  setVariable(t, 'KFS_STATE', '');
   assert.deepEqual(commands(usual), ['kfs run long', 'kfs stop long']);
 
   const paths = { ...statePaths("/home/ada/Ada's cluster"), plan: '/tmp/other.yaml' };

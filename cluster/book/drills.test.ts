@@ -2,19 +2,17 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { compileBook } from '../../runner/book/compile.ts';
+import { assertNone } from '../../base/testing/assert-none.ts';
 import type { Selection } from '../../runner/run/runner.ts';
 import { leftOut } from '../../runner/run/series/selection.ts';
 import { preview } from '../../runner/run/series/series.ts';
-import { CHECKOUT } from '../../runner/state.ts';
-import type { Role } from '../plan/plan.ts';
-import { testPlan } from '../testing/plan.ts';
+import { manifest } from '../testing/book.ts';
+import { ALL, testPlan } from '../testing/plan.ts';
 import { Simulation } from '../testing/simulation.ts';
 
-const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
 const PLAN = testPlan(ALL, ALL, ALL);
 const PAGE = 'many-machines/scale-out-drills';
-const real = new Simulation(await compileBook(CHECKOUT), PLAN);
+const real = new Simulation(manifest, PLAN);
 const lab = real.under({ ...PLAN, machines: PLAN.machines.map(machine => ({ ...machine, power: 'lab' })) });
 const runs = ({ core }: Simulation, selection: Selection, id: string) =>
   preview(core, selection).some(({ step }) => step === id);
@@ -35,11 +33,9 @@ test("a drill runs by its name, by its page's, or with --drills", () => {
 });
 
 test("no drill for real machines is on a chapter's first page, whose name means the whole chapter", () => {
-  assert.deepEqual(
-    real.core.book.manifest.steps.filter(
-      ({ drill, asked, labOnly, page, chapter }) => drill && !asked && !labOnly && page === chapter,
-    ),
-    [],
+  assertNone(
+    manifest.steps,
+    ({ drill, asked, labOnly, page, chapter }) => drill && !asked && !labOnly && page === chapter,
   );
 });
 

@@ -2,19 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { compileBook } from '../../runner/book/compile.ts';
-import { CHECKOUT } from '../../runner/state.ts';
-import type { Role } from '../plan/plan.ts';
-import { testPlan } from '../testing/plan.ts';
-import { Simulation } from '../testing/simulation.ts';
+import { assertNone } from '../../base/testing/assert-none.ts';
+import { builtWith, edition, manifest, stepsIn } from '../testing/book.ts';
+import { ALL, testPlan } from '../testing/plan.ts';
+import type { Simulation } from '../testing/simulation.ts';
 
-const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
 const [one, three] = [testPlan(ALL), testPlan(ALL, ALL, ALL)];
-const manifest = await compileBook(CHECKOUT);
 const REMOVE = manifest.hooks.examples!;
 
-const finished = new Simulation(manifest, one);
-await finished.run({ what: [], drills: true });
+const finished = await builtWith(one);
 const removed = finished.under(one);
 await removed.run({ what: [REMOVE] });
 
@@ -32,29 +28,17 @@ test('without the examples, the cluster grows and the book ends, and nothing bri
   await grown.run({ what: [], drills: true });
   assert.deepEqual(grown.refusals, []);
   assert.ok(grown.ran.includes('scale-spread workstation'));
-  assert.deepEqual(
-    grown.ran.filter(cell => grown.core.step(cell.split(' ')[0]!).example),
-    [],
-  );
+  assertNone(stepsIn(grown.ran), ({ example }) => example);
   assert.equal(shop(grown), 'skipped');
 });
 
 test('a newer text of a removed example makes nothing stale', () => {
-  const steps = manifest.steps.map(step => (step.id === 'node-web' ? { ...step, digest: 'new' } : step));
-  const { core } = removed.under(one, { ...manifest, steps });
-  assert.deepEqual(
-    core
-      .cells()
-      .all()
-      .filter(({ status }) => status === 'stale'),
-    [],
-  );
+  const { core } = removed.under(one, edition(['node-web']));
+  assertNone(core.cells().all(), ({ status }) => status === 'stale');
 });
 
 test('the step that keeps the examples undoes the choice', async () => {
-  const keep = manifest.steps.find(({ id }) => id === 'proof-examples-keep')!;
-  const steps = manifest.steps.map(step => (step === keep ? { ...step, digest: 'run again' } : step));
-  const back = removed.under(one, { ...manifest, steps });
-  await back.run({ what: [keep.id] });
+  const back = removed.under(one, edition(['proof-examples-keep']));
+  await back.run({ what: ['proof-examples-keep'] });
   assert.equal(shop(back), 'done');
 });

@@ -2,22 +2,19 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { compileBook } from '../../runner/book/compile.ts';
 import { Cells } from '../../runner/run/cells/derive.ts';
 import { History } from '../../runner/run/cells/history.ts';
 import { needsOf } from '../../runner/run/cells/needs.ts';
-import { Book } from '../../runner/run/cells/subjects.ts';
+import { Book, keyOf } from '../../runner/run/cells/subjects.ts';
 import { inputsOf } from '../../runner/run/environment.ts';
 import { CHECK, testBook } from '../../runner/run/testing/book.ts';
 import { TestJournal } from '../../runner/run/testing/test-journal.ts';
-import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import { statePaths } from '../../runner/state.ts';
 import { CLUSTER_RULES } from '../plan/for-runner.ts';
-import type { Role } from '../plan/plan.ts';
+import { manifest } from '../testing/book.ts';
 import { everythingDone } from '../testing/finished.ts';
-import { testPlan } from '../testing/plan.ts';
+import { ALL, testPlan } from '../testing/plan.ts';
 
-const manifest = await compileBook(CHECKOUT);
-const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
 const PATHS = statePaths('/nowhere');
 
 /** Of the whole book these alone: each writes or asks something for every machine there is. */
@@ -50,10 +47,7 @@ test('two more machines in the plan make nothing of the book stale but what must
     inputs: inputsOf({ plan: three, rules: CLUSTER_RULES }, PATHS),
   });
   const stale = before.cells().filter(ref => now.stale(ref) !== undefined);
-  assert.deepEqual(
-    stale.map(({ step, subject }) => `${step} ${subject}`),
-    MUST_KNOW,
-  );
+  assert.deepEqual(stale.map(keyOf), MUST_KNOW);
 });
 
 const LISTING = testBook({
@@ -63,23 +57,25 @@ const LISTING = testBook({
   },
 });
 
-test('a longer list of machines makes its own step stale; running it again changes nothing for what stands on it', () => {
+/** Both steps were done with one list of machines, and now there is another. */
+function relisted(before: string, now: string): TestJournal {
   const journal = new TestJournal(LISTING, null, CLUSTER_RULES);
-  journal.values({ KFS_MACHINES: 'n1' });
+  journal.values({ KFS_MACHINES: before });
   journal.done('list');
   journal.done('after');
-  journal.values({ KFS_MACHINES: 'n1 n2 n3' });
+  journal.values({ KFS_MACHINES: now });
+  return journal;
+}
+
+test('a longer list of machines makes its own step stale; running it again changes nothing for what stands on it', () => {
+  const journal = relisted('n1', 'n1 n2 n3');
   assert.deepEqual([journal.status('list'), journal.status('after')], ['stale', 'done']);
   journal.done('list');
   assert.deepEqual([journal.status('list'), journal.status('after')], ['done', 'done']);
 });
 
 test('a machine that is another in a list makes stale what stands on the step as well', () => {
-  const journal = new TestJournal(LISTING, null, CLUSTER_RULES);
-  journal.values({ KFS_MACHINES: 'n1 n2' });
-  journal.done('list');
-  journal.done('after');
-  journal.values({ KFS_MACHINES: 'n1 n3' });
+  const journal = relisted('n1 n2', 'n1 n3');
   assert.deepEqual([journal.status('list'), journal.status('after')], ['stale', 'stale']);
 });
 

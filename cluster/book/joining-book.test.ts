@@ -2,16 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { compileBook } from '../../runner/book/compile.ts';
+import { assertNone } from '../../base/testing/assert-none.ts';
 import { keyOf } from '../../runner/run/cells/subjects.ts';
-import { CHECKOUT } from '../../runner/state.ts';
 import type { Plan, Role } from '../plan/plan.ts';
-import { testPlan } from '../testing/plan.ts';
+import { edition, manifest, onAll, stepsIn } from '../testing/book.ts';
+import { ALL, alerts, applications, backup, testPlan, WORKER } from '../testing/plan.ts';
 import { Simulation } from '../testing/simulation.ts';
 
-const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
-const WORKER: Role[] = ['storage', 'node'];
-const manifest = await compileBook(CHECKOUT);
 const chapters = manifest.chapters.map(({ slug }) => slug);
 const FIRST = chapters.indexOf('one-machine/node');
 
@@ -20,47 +17,23 @@ function planOf(...roles: Role[][]): Plan {
   const plan = testPlan(...roles);
   return {
     ...plan,
-    network: { ...plan.network, devices: '10.0.0.100-10.0.0.200' },
-    backup: { target: 'rest:http://10.0.0.2/lab', hour: 3 },
-    alerts: { server: 'http://10.0.0.2/lab', hour: 8 },
-    applications: { door: '10.0.0.210', addresses: '10.0.0.211-10.0.0.219', sites: [] },
+    ...{ backup, alerts, applications },
+    network: { ...plan.network, devices: '10.77.0.100-10.77.0.200' },
   };
 }
 const [one, three, four] = [planOf(ALL), planOf(ALL, ALL, ALL), planOf(ALL, ALL, ALL, WORKER)];
 const MEMBERS = ['n1', 'n2', 'n3'];
 
-interface Change {
-  name: string;
-  from: Plan;
-  to: Plan;
-  joining: string[];
-  off?: string[];
-}
-
-const CHANGES: Change[] = [
-  { name: 'one machine grows to three', from: one, to: three, joining: ['n2', 'n3'] },
-  {
-    name: 'one machine gets two workers',
-    from: one,
-    to: planOf(ALL, WORKER, ['node']),
-    joining: ['n2', 'n3'],
-  },
-  { name: 'three machines get a worker', from: three, to: four, joining: ['n4'] },
-  ...MEMBERS.map(name => ({
-    name: `a blank machine replaces ${name}`,
-    from: three,
-    to: three,
-    joining: [name],
-  })),
-  ...MEMBERS.map(name => ({
-    name: `a worker joins while ${name} is off`,
-    from: three,
-    to: four,
-    joining: ['n4'],
-    off: [name],
-  })),
-  { name: 'a worker is removed', from: four, to: three, joining: [] },
+const CHANGES: (readonly [name: string, from: Plan, to: Plan, joining: string[], off?: string[]])[] = [
+  ['one machine grows to three', one, three, ['n2', 'n3']],
+  ['one machine gets two workers', one, planOf(ALL, WORKER, ['node']), ['n2', 'n3']],
+  ['three machines get a worker', three, four, ['n4']],
+  ['a worker is removed', four, three, []],
 ];
+for (const name of MEMBERS) {
+  CHANGES.push([`a blank machine replaces ${name}`, three, three, [name]]);
+  CHANGES.push([`a worker joins while ${name} is off`, three, four, ['n4'], [name]]);
+}
 
 /** The cluster at the end of each chapter that has steps for the plan, with the chapters that are done then. */
 async function chapterEnds(plan: Plan) {
@@ -95,11 +68,7 @@ const RESERVES = scaleOut.slice(0, scaleOut.indexOf('scale-single'));
 
 function assertSurvives(cluster: Simulation): void {
   const cells = proven(cluster);
-  for (const cell of [
-    ...MEMBERS.map(name => `scale-keepalived ${name}`),
-    'scale-copies n1',
-    'scale-spread workstation',
-  ])
+  for (const cell of [...onAll('scale-keepalived'), 'scale-copies n1', 'scale-spread workstation'])
     assert.ok(cells.includes(cell), cell);
 }
 
@@ -113,7 +82,7 @@ async function ranOnce(key: string, cluster: Simulation, what: string[]): Promis
   return references.get(key)!;
 }
 
-for (const { name, from, to, joining, off } of CHANGES)
+for (const [name, from, to, joining, off] of CHANGES)
   for (const { chapter, done, cluster } of ENDS.get(from)!)
     test(`after ${chapter}, ${name}`, async () => {
       const joined = cluster.under(to);
@@ -127,21 +96,14 @@ for (const { name, from, to, joining, off } of CHANGES)
       if (survives) assertSurvives(joined);
       assert.deepEqual([...joined.refusals, ...byRun.refusals], []);
       assert.deepEqual(proven(joined), proven(byRun));
-      const steps = joined.ran.map(cell => joined.core.step(cell.split(' ')[0]!));
-      assert.deepEqual(
-        steps.filter(({ drill, lesson }) => drill || lesson),
-        [],
-      );
+      assertNone(stepsIn(joined.ran), ({ drill, lesson }) => drill || lesson);
     });
 
 const afterProof = () => ENDS.get(one)!.find(({ chapter }) => chapter === 'one-machine/proof')!.cluster;
 
 test('machines that come one after the other, or were stuck halfway, end like those that come together', async () => {
-  const [together, apart, stuck] = [
-    afterProof().under(three),
-    afterProof().under(three),
-    afterProof().under(three),
-  ];
+  const together = afterProof().under(three);
+  const [apart, stuck] = [together.under(three), together.under(three)];
   await together.join(['n2', 'n3']);
   await stuck.run({ what: [], to: 'etcd-client' });
   assert.deepEqual(
@@ -163,15 +125,11 @@ test("the third control machine finishes the job, even if a planned worker hasn'
 });
 
 test('a join repeats what it needs of a newer edition, but restarts no member for that', async () => {
-  const edition = (id: string) => ({
-    ...manifest,
-    steps: manifest.steps.map(step => (step.id === id ? { ...step, digest: 'new' } : step)),
-  });
-  const harmless = afterProof().under(three, edition('etcd-snapshot'));
+  const harmless = afterProof().under(three, edition(['etcd-snapshot']));
   assert.equal(await harmless.join(['n2', 'n3']), undefined);
   assert.ok(harmless.ran.includes('etcd-snapshot n1'));
 
-  const restarting = afterProof().under(three, edition('etcd-start'));
+  const restarting = afterProof().under(three, edition(['etcd-start']));
   const obstacle = await restarting.join(['n2', 'n3']);
   assert.equal(obstacle?.kind, 'stuck');
   assert.match(obstacle.reason, /needs `etcd-start` on n1, which is stale.*kfs run --stale/);
@@ -190,8 +148,5 @@ test('on real machines, the whole book runs without a drill', async () => {
   const cluster = new Simulation(manifest, three);
   const steps = (await cluster.run({ what: [] })).map(({ step }) => cluster.core.step(step));
   assert.deepEqual(cluster.refusals, []);
-  assert.deepEqual(
-    steps.filter(({ drill, reboots, installs }) => drill || (reboots && !installs)),
-    [],
-  );
+  assertNone(steps, ({ drill, reboots, installs }) => drill || (reboots && !installs));
 });

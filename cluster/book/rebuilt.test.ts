@@ -3,20 +3,18 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { before, test } from 'node:test';
+import { test } from 'node:test';
 import { tempFolder } from '../../base/testing/temp-folder.ts';
-import { compileBook } from '../../runner/book/compile.ts';
-import type { Manifest } from '../../runner/book/manifest.ts';
 import { isComplete } from '../../runner/events.ts';
 import { Book } from '../../runner/run/cells/subjects.ts';
 import { TestJournal } from '../../runner/run/testing/test-journal.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { CLUSTER_RULES } from '../plan/for-runner.ts';
 import { CLUSTER_VARIABLES, WORKSTATION_VARIABLES } from '../plan/variables.ts';
-import { testPlan } from '../testing/plan.ts';
+import { manifest } from '../testing/book.ts';
+import { ALL, applications, testPlan } from '../testing/plan.ts';
 
-const PLAN = testPlan(['etcd', 'control', 'storage', 'node']);
-const THREE = testPlan(...PLAN.machines.concat(PLAN.machines, PLAN.machines).map(({ roles }) => roles));
+const PLAN = testPlan(ALL);
 const BUILDS = [...CLUSTER_VARIABLES, ...WORKSTATION_VARIABLES]
   .map(({ name }) => name)
   .filter(name => name.startsWith('KFS_BUILD_'));
@@ -55,16 +53,14 @@ const AGAIN: Record<string, string[]> = {
   KFS_BUILD_KUBE_STATE_METRICS: [],
 };
 
-let book: Manifest;
-before(async () => {
-  // Here every step has run, and those of the hooks would make the examples skipped.
-  book = { ...(await compileBook(CHECKOUT)), hooks: {} };
-});
+// Here every step has run, and those of the hooks would make the examples skipped.
+const book = { ...manifest, hooks: {} };
+const builds = (value: string) => Object.fromEntries(BUILDS.map(name => [name, value]));
 
 /** A cluster on which all was done with the first build of everything. */
 function finished(plan = PLAN): { journal: TestJournal; stale(): string[] } {
   const journal = new TestJournal(book, plan, CLUSTER_RULES);
-  journal.values(Object.fromEntries(BUILDS.map(name => [name, 'first'])));
+  journal.values(builds('first'));
   const places = new Book(book, plan, CLUSTER_RULES);
   for (const { id } of book.steps.filter(({ unless }) => !unless))
     for (const subject of places.subjects(id)) journal.done(id, { subject });
@@ -81,28 +77,24 @@ test('the same version built anew makes the steps stale that install and start i
   const { journal, stale } = finished();
   assert.deepEqual(stale(), []);
   for (const name of BUILDS) {
-    journal.values({ ...Object.fromEntries(BUILDS.map(each => [each, 'first'])), [name]: 'second' });
+    journal.values({ ...builds('first'), [name]: 'second' });
     assert.deepEqual(stale(), AGAIN[name], name);
   }
 });
 
 test('a rebuilt program that only several machines need is installed and started again on each', () => {
-  const { journal, stale } = finished(THREE);
+  const { journal, stale } = finished(testPlan(ALL, ALL, ALL));
   assert.deepEqual(stale(), []);
-  const values = Object.fromEntries(BUILDS.map(name => [name, 'first']));
-  journal.values({ ...values, KFS_BUILD_KEEPALIVED: 'second' });
+  journal.values({ ...builds('first'), KFS_BUILD_KEEPALIVED: 'second' });
   const onEach = ['scale-keepalived', 'scale-keepalived-digests', 'scale-keepalived-program'];
   assert.deepEqual(stale().sort(), [...onEach, ...onEach, ...onEach, 'scale-keepalived-build'].sort());
 });
 
-const APPLICATIONS = { door: '10.0.0.210', addresses: '10.0.0.211-10.0.0.219', sites: [] };
-
 test('a rebuilt Traefik, or a new site, repeats only the steps of the front door', () => {
-  const { journal, stale } = finished({ ...PLAN, applications: APPLICATIONS });
-  const values = Object.fromEntries(BUILDS.map(name => [name, 'first']));
-  journal.values({ ...values, KFS_BUILD_TRAEFIK: 'second' });
+  const { journal, stale } = finished({ ...PLAN, applications });
+  journal.values({ ...builds('first'), KFS_BUILD_TRAEFIK: 'second' });
   assert.deepEqual(stale(), ['apps-build', 'apps-images', 'apps-gateway-kinds', 'apps-door']);
-  journal.values({ ...values, KFS_SITES: 'photos.home', KFS_SITE_NAMESPACES: 'photos' });
+  journal.values({ ...builds('first'), KFS_SITES: 'photos.home', KFS_SITE_NAMESPACES: 'photos' });
   assert.deepEqual(stale(), [
     'apps-door-rights',
     'apps-certificate',
@@ -114,7 +106,7 @@ test('a rebuilt Traefik, or a new site, repeats only the steps of the front door
 
 test('when these were done again, nothing is left to do', () => {
   const { journal, stale } = finished();
-  journal.values(Object.fromEntries(BUILDS.map(name => [name, 'second'])));
+  journal.values(builds('second'));
   for (const step of stale()) {
     const [subject] = new Book(book, PLAN, CLUSTER_RULES).subjects(step);
     journal.done(step, { subject });

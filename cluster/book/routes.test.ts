@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { compileBook } from '../../runner/book/compile.ts';
+import { assertNone } from '../../base/testing/assert-none.ts';
 import { leavesOut } from '../../runner/book/left-out.ts';
 import type { Step } from '../../runner/book/manifest.ts';
 import { stepById } from '../../runner/book/order.ts';
@@ -14,20 +14,13 @@ import { assertDecided } from '../../runner/run/series/unplanned.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { alongRoute, isWhole } from '../in-lab/checkpoints/chapters.ts';
 import { CLUSTER_RULES } from '../plan/for-runner.ts';
-import type { Plan, Role } from '../plan/plan.ts';
+import type { Plan } from '../plan/plan.ts';
 import { undecidedIn } from '../plan/safeguards.ts';
-import { testPlan } from '../testing/plan.ts';
+import { builtWith, manifest, stepsIn } from '../testing/book.ts';
+import { ALL, alerts, applications, backup, lab, machine, testPlan } from '../testing/plan.ts';
 import { Simulation } from '../testing/simulation.ts';
 
-const manifest = await compileBook(CHECKOUT);
-const one = testPlan(['etcd', 'control', 'storage', 'node']);
-const plan: Plan = {
-  ...one,
-  machines: one.machines.map(machine => ({ ...machine, power: 'lab' })),
-  backup: { target: 'rest:http://10.0.0.2/lab', hour: 3 },
-  alerts: { server: 'http://10.0.0.2/lab', hour: 8 },
-  applications: { door: '10.0.0.210', addresses: '10.0.0.211-10.0.0.219', sites: [] },
-};
+const plan = lab({ backup, alerts, applications });
 
 function standing({ core }: Simulation, name: string) {
   const cells = Map.groupBy(core.cells().all(), ({ step }) => step);
@@ -49,7 +42,7 @@ for (const names of [
 ])
   test(`each step has what it needs, and runs once, on ${names.join(', then ')}`, async () => {
     // With its fields, the shortest route would already go on.
-    let cluster = new Simulation(manifest, { ...one, machines: plan.machines });
+    let cluster = new Simulation(manifest, lab());
     const ran: string[] = [];
     for (const route of names.map(name => routeNamed(manifest, name))) {
       cluster = cluster.under(route.ending ? (cluster.core.book.plan as Plan) : plan);
@@ -73,16 +66,8 @@ test('a short route has its goal, and neither drills nor lessons that it can do 
   for (const id of ['apps-news', 'backup-first', 'alerts-timer']) assert.ok(home.steps.includes(id), id);
   for (const page of ['renewal', 'upgrades', 'restoring-everything', 'the-year'])
     assert.ok(home.pages.includes(`living-with-it/${page}`), page);
-  for (const id of [
-    'etcd-power-cut',
-    'ceph-crush',
-    'backup-power-cut',
-    'apps-hello',
-    'gitops-first',
-    'scale-gone',
-    'away-services',
-  ])
-    assert.ok(![...quick.steps, ...home.steps].includes(id), id);
+  const left = 'etcd-power-cut ceph-crush backup-power-cut apps-hello gitops-first scale-gone away-services';
+  assertNone(left.split(' '), id => [...quick.steps, ...home.steps].includes(id));
 });
 
 test('the core course goes without Ceph, drills, and depth to the trace, and then to three exercises', () => {
@@ -104,7 +89,7 @@ test('the core course goes without Ceph, drills, and depth to the trace, and the
 });
 
 test("the lab can save a chapter's end on the core course, although Ceph hasn't run", async () => {
-  const cluster = new Simulation(manifest, { ...plan, backup: undefined, alerts: undefined });
+  const cluster = new Simulation(manifest, lab({ applications }));
   await cluster.run({ what: [], route: 'core', to: 'one-machine/control-plane' });
   const runner = { manifest: () => manifest, cells: () => cluster.core.cells().all() };
   const [way] = alongRoute(manifest, routeNamed(manifest, 'core'));
@@ -121,8 +106,7 @@ test("the lab's route begins with its own time, and not with the time to read it
 test("a home server isn't finished without backups and alerts, unless the plan says none", async () => {
   const route = routeNamed(manifest, 'home-server');
   const bare = { ...plan, backup: undefined, alerts: undefined };
-  const cluster = new Simulation(manifest, bare);
-  await cluster.run({ what: [], route: route.name });
+  const cluster = await builtWith(bare, { route: route.name });
   const { next } = standing(cluster, route.name);
   assert.deepEqual([next?.chapter, next?.lacks], ['living-with-it/backups', 'backup']);
   assert.throws(() => assertDecided(route, bare, CLUSTER_RULES.fields), {
@@ -135,7 +119,7 @@ test("a home server isn't finished without backups and alerts, unless the plan s
 });
 
 test('a chapter whose field is missing fails with the lines to add', async () => {
-  const cluster = new Simulation(manifest, one);
+  const cluster = new Simulation(manifest, testPlan(ALL));
   const fields = {
     ...{ backups: 'backup', alerts: 'alerts', applications: 'applications', operators: 'operators' },
     ...{ gitops: 'gitops', metrics: 'metrics', 'public-certificates': ' {2}public', restoring: 'backup' },
@@ -157,11 +141,10 @@ const FIELDS: Record<string, Partial<Plan>> = {
   'applications.public': {
     applications: { ...plan.applications!, public: { domain: 'example.test', provider: 'x' } as never },
   },
-  'network.devices': { network: { ...plan.network, devices: '10.0.0.100-10.0.0.199' } },
+  'network.devices': { network: { ...plan.network, devices: '10.77.0.100-10.77.0.199' } },
 };
 const everyField: Plan = Object.assign({}, plan, ...Object.values(FIELDS));
 const teaches = (step: Step) => leavesOut('route', step);
-const stepsRun = ({ ran }: Simulation) => ran.map(cell => stepById(manifest, cell.split(' ')[0]!));
 
 /** The required steps with this condition that aren't done. */
 const openFor = ({ core }: Simulation, condition: string) =>
@@ -175,15 +158,14 @@ const openFor = ({ core }: Simulation, condition: string) =>
     .map(({ step }) => step);
 
 test('a field of the plan and one run give a home server that feature, without its lessons', async () => {
-  const server = new Simulation(manifest, plan);
   const route = { what: [], route: 'home-server' };
-  await server.run(route);
+  const server = await builtWith(plan, route);
   for (const [field, lines] of Object.entries(FIELDS)) {
     const cluster = server.under({ ...plan, ...lines });
     assert.notDeepEqual(openFor(cluster, field), [], field);
     await cluster.run(route);
     assert.deepEqual(
-      [cluster.refusals, openFor(cluster, field), stepsRun(cluster).filter(teaches)],
+      [cluster.refusals, openFor(cluster, field), stepsIn(cluster.ran).filter(teaches)],
       [[], [], []],
       field,
     );
@@ -192,15 +174,14 @@ test('a field of the plan and one run give a home server that feature, without i
 
 test('the shortest route goes on as far as a field of the plan needs, and no further without one', async () => {
   const route = { what: [], route: 'see-it-work' };
-  const quick = new Simulation(manifest, { ...one, machines: plan.machines });
-  await quick.run(route);
-  assert.equal(stepsRun(quick).at(-1)!.id, 'node-by-name');
+  const quick = await builtWith(lab(), route);
+  assert.equal(stepsIn(quick.ran).at(-1)!.id, 'node-by-name');
   const cluster = quick.under(everyField);
   await cluster.run(route);
   const open = ['applications', 'backup', 'alerts', ...Object.keys(FIELDS)].flatMap(field =>
     openFor(cluster, field),
   );
-  assert.deepEqual([cluster.refusals, open, stepsRun(cluster).filter(teaches)], [[], [], []]);
+  assert.deepEqual([cluster.refusals, open, stepsIn(cluster.ran).filter(teaches)], [[], [], []]);
 });
 
 test("a plan without the lessons' sites runs nothing that needs them, and no lesson commits", async () => {
@@ -209,7 +190,7 @@ test("a plan without the lessons' sites runs nothing that needs them, and no les
     await cluster.run({ what: [] });
     assert.deepEqual(cluster.refusals, []);
     const uses = /^(apps-(hello|news)|lessons-only)|namespace=(hello|news|feeds)\b/m;
-    return stepsRun(cluster).filter(({ id, text }) => uses.test(`${id}\n${text}`));
+    return stepsIn(cluster.ran).filter(({ id, text }) => uses.test(`${id}\n${text}`));
   };
   assert.deepEqual(await ranUnder(everyField), []);
   const applications = { ...plan.applications!, sites: [{ name: 'news', namespace: 'news' }] };
@@ -222,9 +203,7 @@ test("a plan without the lessons' sites runs nothing that needs them, and no les
 });
 
 test('no required step of any chapter needs a lesson or a drill', async () => {
-  const roles: Role[] = ['etcd', 'control', 'storage', 'node'];
-  const machines = testPlan(roles, roles, roles).machines.map(each => ({ ...each, power: 'lab' as const }));
-  const cluster = new Simulation(manifest, { ...everyField, machines });
+  const cluster = new Simulation(manifest, { ...everyField, machines: [machine(1), machine(2), machine(3)] });
   const required = cluster.core.book.cells().filter(({ step }) => !teaches(stepById(manifest, step)));
   await cluster.run({ what: [], cells: required });
   const open = required.filter(cell => !isComplete(cluster.core.cells().cell(cell)!.status));

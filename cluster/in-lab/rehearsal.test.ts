@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
-import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
+import { replaceFile } from '../../base/replace-file.ts';
 import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { checkPlan, readPlan } from '../../lab/spec.ts';
 import { statePaths } from '../../runner/state.ts';
@@ -34,10 +35,7 @@ for (const allMachines of [false, true]) {
   test(`a rehearsal on ${allMachines ? 'all machines' : 'one machine'} has no way and no key to the real cluster`, async t => {
     const paths = statePaths(tempFolder(t));
     writeFileSync(paths.plan, REAL);
-    for (const file of [...KEPT, ...SECRETS].map(name => join(paths.root, name))) {
-      mkdirSync(dirname(file), { recursive: true });
-      writeFileSync(file, '');
-    }
+    for (const name of [...KEPT, ...SECRETS]) replaceFile(join(paths.root, name), '');
     isolate(paths, allMachines);
 
     const plan = loadPlan(paths.plan);

@@ -1,55 +1,46 @@
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, test } from 'node:test';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { replaceFile } from '../../base/replace-file.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { takeOwnership } from '../../runner/journal/owner.ts';
-import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import { statePaths } from '../../runner/state.ts';
+import { assertFails, kfsIn } from '../testing/kfs.ts';
 
-let state: string;
-let paths: ReturnType<typeof statePaths>;
-let disk: string;
+function labState(t: TestContext) {
+  const paths = statePaths(tempFolder(t));
+  const files = [
+    join(paths.lab, 'machines/n1/disk0.img'),
+    paths.plan,
+    join(paths.pki, 'ca.pem'),
+    join(paths.mirror, 'file'),
+  ];
+  const fill = (text: string) => {
+    for (const file of files) replaceFile(file, text);
+  };
+  fill('then');
+  mkdirSync(dirname(paths.journal));
+  return { paths, files, fill, kfs: kfsIn(paths.root) };
+}
 
-beforeEach(async () => {
-  state = await mkdtemp(join(tmpdir(), 'kfs-lab-state-'));
-  paths = statePaths(state);
-  disk = join(paths.lab, 'machines', 'n1', 'disk0.img');
-  for (const folder of [join(paths.lab, 'machines', 'n1'), join(state, 'journal'), paths.pki, paths.mirror])
-    await mkdir(folder, { recursive: true });
-  for (const file of [disk, paths.plan, join(paths.pki, 'ca.pem'), join(paths.mirror, 'file')])
-    await writeFile(file, 'then');
-});
-afterEach(() => rm(state, { recursive: true, force: true }));
-
-const kfs = (...args: string[]) =>
-  spawnSync(process.execPath, [join(CHECKOUT, 'cli', 'main.ts'), '--state', state, ...args], {
-    encoding: 'utf8',
-    timeout: 300_000,
-  });
-
-test('a saved state has journal, keys and plan in it, and a restore makes them fit the disks again', async () => {
-  assert.equal(kfs('lab', 'save', 'etcd').status, 0);
-  for (const file of [disk, paths.plan, join(paths.pki, 'ca.pem'), join(paths.mirror, 'file')])
-    await writeFile(file, 'now');
-  await mkdir(paths.work);
-  assert.equal(kfs('lab', 'restore', 'etcd').status, 0);
-  for (const file of [disk, paths.plan, join(paths.pki, 'ca.pem')])
-    assert.equal(await readFile(file, 'utf8'), 'then', file);
+test('a saved state has journal, keys and plan in it, and a restore makes them fit the disks again', t => {
+  const { paths, files, fill, kfs } = labState(t);
+  kfs.ok('lab', 'save', 'etcd');
+  fill('now');
+  mkdirSync(paths.work);
+  kfs.ok('lab', 'restore', 'etcd');
+  assert.equal(
+    files.map(file => readFileSync(file, 'utf8')).join(),
+    'then,then,then,now',
+    'all but the mirror',
+  );
   assert.equal(existsSync(paths.work), false, 'what came later is gone');
-  assert.equal(await readFile(join(paths.mirror, 'file'), 'utf8'), 'now', 'the mirror is not part of it');
 });
 
-test('under a runner that works in the state folder nothing is saved or restored', async () => {
-  const runner = takeOwnership(paths.journal);
-  try {
-    for (const what of ['save', 'restore']) {
-      const { status, stderr } = kfs('lab', what, 'etcd');
-      assert.equal(status, 3, stderr);
-      assert.match(stderr, new RegExp(`another runner, process ${process.pid}, is using`));
-    }
-  } finally {
-    runner.release();
-  }
+test('under a runner that works in the state folder nothing is saved or restored', t => {
+  const { paths, kfs } = labState(t);
+  t.after(takeOwnership(paths.journal).release);
+  for (const what of ['save', 'restore'])
+    assertFails(kfs('lab', what, 'etcd'), 3, new RegExp(`another runner, process ${process.pid}, is using`));
 });

@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
 import { test } from 'node:test';
+import { replaceFile } from '../../base/replace-file.ts';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import type { Lab } from '../../lab/lab.ts';
 import { labPaths, machinePaths } from '../../lab/paths.ts';
 import { closedLab, noLab, planOf } from '../../lab/testing/support.ts';
@@ -10,9 +9,8 @@ import { statePaths } from '../../runner/state.ts';
 import { Armings } from '../install/arming.ts';
 import { switchOn, switchOnInstalled } from './switch-on.ts';
 
-test('a blank machine asks the network again as long as it is armed', { skip: noLab }, async () => {
-  using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-on-'));
-  const paths = statePaths(folder.path);
+test('a blank machine asks the network again as long as it is armed', { skip: noLab }, async t => {
+  const paths = statePaths(tempFolder(t));
   const lab = closedLab(paths.lab);
   const plan = await planOf(paths.root, 1);
   const armings = new Armings(paths.install);
@@ -33,14 +31,11 @@ test('a blank machine asks the network again as long as it is armed', { skip: no
   assert.deepEqual(said, ['n1 is armed, and waits for an answer from kfs install serve --boot']);
 });
 
-test('installed machines are switched on, but only if the whole cluster is off', async () => {
-  using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-on-'));
-  const paths = labPaths(folder.path);
+test('installed machines are switched on, but only if the whole cluster is off', async t => {
+  const paths = labPaths(tempFolder(t));
   const disks = { installed: 'a partition table', blank: '\0\0', installing: 'a partition table' };
   for (const [name, contents] of Object.entries(disks)) {
-    const disk = machinePaths(paths, name).disk(0);
-    mkdirSync(dirname(disk), { recursive: true });
-    writeFileSync(disk, contents);
+    replaceFile(machinePaths(paths, name).disk(0), contents);
   }
   const pressed = async (blank: 'on' | 'off') => {
     const calls: string[] = [];

@@ -4,16 +4,15 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdirSync, rmdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, type TestContext, test } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import { promisify } from 'node:util';
 import { replaceFile } from '../../base/replace-file.ts';
 import { IMAGE_PATH } from '../../software/os-image/place.ts';
-import { cleanUp, fullState } from '../pki/testing/lab.ts';
+import { fullState } from '../pki/testing/lab.ts';
 import { Armings, type InstallMachine } from './arming.ts';
 import { type Asked, Requests } from './requests.ts';
 import { serveInstall } from './server.ts';
 
-after(cleanUp);
 const run = promisify(execFile);
 
 const N1: InstallMachine = {
@@ -180,13 +179,7 @@ test('a client that trusts another CA, or speaks plain HTTP, gets no answer', as
   const { armings, curl, server, pki } = await workstation(t);
   await armings.arm(N1, soon());
   await assert.rejects(curl(N1.mac, [], join(pki, 'etcd/ca.crt')), /certificate/i);
-  const plain = run('curl', [
-    '--silent',
-    '--show-error',
-    '--data',
-    N1.mac,
-    server.url.replace('https', 'http'),
-  ]);
+  const plain = run('curl', ['-sS', '--data', N1.mac, server.url.replace('https', 'http')]);
   await assert.rejects(plain, /Empty reply|reset/i);
   assert.ok((await armings.of(N1)).armed, 'and it is still armed');
 });

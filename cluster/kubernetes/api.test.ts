@@ -2,13 +2,12 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { Duplex, PassThrough } from 'node:stream';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import type { Machine } from '../../runner/machine/machine.ts';
 import { startApiServer } from '../observe/health/testing/api-server.ts';
-import { cleanUp, fullState, lab } from '../pki/testing/lab.ts';
+import { fullState } from '../pki/testing/lab.ts';
+import { lab } from '../testing/plan.ts';
 import { getText } from './api.ts';
-
-after(cleanUp);
 
 test('a request ends its tunnel: at an error status, a cut-off response, and the signal', async t => {
   const paths = fullState();

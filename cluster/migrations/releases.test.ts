@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
+import { assertNone } from '../../base/testing/assert-none.ts';
 import { Lab } from '../../lab/lab.ts';
 import manifestOfPackage from '../../package.json' with { type: 'json' };
-import { compileBook } from '../../runner/book/compile.ts';
 import { readTranscript } from '../../runner/journal/transcript.ts';
 import { readCells } from '../../runner/run/cells/read-cells.ts';
 import { CHECKOUT, type StatePaths, statePaths } from '../../runner/state.ts';
@@ -19,10 +19,9 @@ import { loadPlan } from '../plan/load.ts';
 import { VERSIONS } from '../plan/versions.ts';
 import { readAbout } from '../state/about.ts';
 import { openState } from '../state/open.ts';
+import { manifest } from '../testing/book.ts';
 import { STATE_FORMAT } from './state.ts';
 import { frozen, RELEASES, setPower, thaw } from './testing/releases.ts';
-
-const manifest = await compileBook(CHECKOUT);
 
 const cellsOf = (paths: StatePaths) =>
   readCells({ rules: CLUSTER_RULES, manifest, plan: loadPlan(paths.plan), paths });
@@ -42,10 +41,7 @@ function assertSamePlan({ plan }: StatePaths, release: string): void {
 test('every earlier release is frozen', () => {
   const released = readFileSync(join(CHECKOUT, 'CHANGELOG.md'), 'utf8').match(/(?<=^## )\d+\.\d+\.\d+$/gm)!;
   const earlier = released.filter(version => version !== manifestOfPackage.version);
-  assert.deepEqual(
-    earlier.filter(version => !RELEASES.includes(`edition-${version}`)),
-    [],
-  );
+  assertNone(earlier, version => !RELEASES.includes(`edition-${version}`));
 });
 
 for (const release of RELEASES) {
@@ -64,10 +60,7 @@ for (const release of RELEASES) {
     const cell = (id: string) => cells.find(({ step }) => step === id)!;
     for (const id of ['plan', 'trust-root', 'trust-etcd', 'trust-backup', 'trust-root-offline'])
       assert.ok(cell(id).provenAt && /^(done|stale)$/.test(cell(id).status), id);
-    assert.deepEqual(
-      cells.filter(({ status, reason }) => status === 'stale' && reason?.startsWith('$')),
-      [],
-    );
+    assertNone(cells, ({ status, reason }) => status === 'stale' && reason?.startsWith('$'));
     const { bytes } = readTranscript(paths, cell('trust-root').run!, 0, 1000);
     assert.match(Buffer.from(bytes).toString(), /root\/ca\.crt/);
   });
@@ -84,10 +77,7 @@ for (const release of RELEASES) {
     const changed = cells.filter(
       ({ step, status }) => inLab.find(one => one.step === step)!.status !== status,
     );
-    assert.deepEqual(
-      changed.filter(({ status }) => status !== 'todo'),
-      [],
-    );
+    assertNone(changed, ({ status }) => status !== 'todo');
     for (const id of ['trust-copies', 'trust-copies-rehearsed'])
       assert.equal(cells.find(({ step }) => step === id)!.status, 'todo');
   });

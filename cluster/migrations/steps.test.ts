@@ -1,25 +1,23 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { compileBook, stepById } from '../../runner/book/compile.ts';
+import { assertNone } from '../../base/testing/assert-none.ts';
+import { stepById } from '../../runner/book/compile.ts';
 import { keyOf } from '../../runner/run/cells/subjects.ts';
-import { CHECKOUT } from '../../runner/state.ts';
 import { unsaved } from '../operate/procedure/run.ts';
 import { operatorOf } from '../operate/procedure/testing/operator.ts';
 import { upgradePrograms } from '../operate/upgrade/programs.ts';
 import { workOf } from '../operate/upgrade/work.ts';
-import type { Role } from '../plan/plan.ts';
-import { testPlan } from '../testing/plan.ts';
-import { Simulation } from '../testing/simulation.ts';
+import { builtWith, manifest, onAll } from '../testing/book.ts';
+import { ALL, testPlan } from '../testing/plan.ts';
+import type { Simulation } from '../testing/simulation.ts';
 import { MIGRATES_BEFORE } from './steps.ts';
 
-const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
 const [three, four] = [testPlan(ALL, ALL, ALL), testPlan(ALL, ALL, ALL, ALL)];
-const manifest = await compileBook(CHECKOUT);
 const migrations = manifest.steps.filter(({ undoes }) => undoes);
 const isMigration = (cell: string) => cell.split(' ')[0]! in MIGRATES_BEFORE;
 
 /** Built by a book that also had the steps `former`, and another text for `scale-spread`. */
-async function builtWith(...former: string[]): Promise<Simulation> {
+async function builtEarlier(...former: string[]): Promise<Simulation> {
   const steps = manifest.steps.flatMap(step => {
     if (step.id !== 'scale-spread') return step.undoes ? [] : step;
     return [
@@ -27,13 +25,11 @@ async function builtWith(...former: string[]): Promise<Simulation> {
       { ...step, digest: 'earlier' },
     ];
   });
-  const earlier = new Simulation({ ...manifest, steps }, three);
-  await earlier.run({ what: [], to: 'scale-single' });
-  return earlier;
+  return builtWith(three, { to: 'scale-single' }, { ...manifest, steps });
 }
 
 const workOn = ({ core }: Simulation) => workOf(core.book, core.cells(), [], true);
-const [older, newer] = [await builtWith('scale-failover', 'scale-block-driver'), await builtWith()];
+const [older, newer] = [await builtEarlier('scale-failover', 'scale-block-driver'), await builtEarlier()];
 
 test('each migration has its place in an upgrade, and undoes only steps that the book no longer has', () => {
   assert.deepEqual(
@@ -41,10 +37,7 @@ test('each migration has its place in an upgrade, and undoes only steps that the
     Object.keys(MIGRATES_BEFORE),
   );
   const undone = migrations.flatMap(({ undoes }) => undoes);
-  assert.deepEqual(
-    manifest.steps.filter(({ id }) => undone.includes(id)),
-    [],
-  );
+  assertNone(manifest.steps, ({ id }) => undone.includes(id));
 });
 
 test('an upgrade migrates a cluster once, in order, and before the steps that stand on it', async () => {
@@ -52,11 +45,12 @@ test('an upgrade migrates a cluster once, in order, and before the steps that st
   const upgrade = { changes: [], back: false, work: workOn(cluster) };
   assert.equal(await upgradePrograms(operatorOf(cluster), unsaved(), upgrade, () => {}).run(), undefined);
   assert.deepEqual(cluster.refusals, []);
-  const onAll = (id: string) => three.machines.map(({ name }) => `${id} ${name}`);
   assert.deepEqual(
     cluster.ran.filter(cell => isMigration(cell) || cell.startsWith('scale-spread ')),
     [
-      ...['storage-older-volumes', 'scale-defaults-control', 'scale-defaults-machines'].flatMap(onAll),
+      ...['storage-older-volumes', 'scale-defaults-control', 'scale-defaults-machines'].flatMap(id =>
+        onAll(id),
+      ),
       'scale-defaults-cluster workstation',
       'scale-spread workstation',
     ],

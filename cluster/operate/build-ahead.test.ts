@@ -4,24 +4,21 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 import { tempFolder } from '../../base/testing/temp-folder.ts';
-import { compileBook } from '../../runner/book/compile.ts';
 import { chooseRoute } from '../../runner/run/chosen-route.ts';
 import type { Runner } from '../../runner/run/runner.ts';
-import { CHECKOUT, statePaths } from '../../runner/state.ts';
+import { statePaths } from '../../runner/state.ts';
 import { loadComponents } from '../../software/component.ts';
-import { testPlan } from '../testing/plan.ts';
+import { builtWith, idOf, manifest } from '../testing/book.ts';
+import { ALL, testPlan } from '../testing/plan.ts';
 import { Simulation } from '../testing/simulation.ts';
 import { buildAhead } from './build-ahead.ts';
 
-const manifest = await compileBook(CHECKOUT);
-const plan = testPlan(['etcd', 'control', 'storage', 'node']);
+const plan = testPlan(ALL);
 const parts = manifest.steps.filter(({ unless }) => unless === 'software');
 const paths = statePaths(tempFolder());
 
 const buildsIn = ({ ran }: Simulation) =>
-  ran
-    .map(cell => cell.split(' ')[0]!)
-    .filter(id => id === 'software-build' || parts.some(part => part.id === id));
+  ran.map(idOf).filter(id => id === 'software-build' || parts.some(part => part.id === id));
 
 test('the chapters together build each component that every cluster needs, once', () => {
   const built = parts.flatMap(({ text }) => /^kfs software build (.+)/.exec(text)![1]!.split(' '));
@@ -30,14 +27,12 @@ test('the chapters together build each component that every cluster needs, once'
 });
 
 test('after the whole build, no chapter builds', async () => {
-  const cluster = new Simulation(manifest, plan);
-  await cluster.run({ what: [], to: 'storage-provisioner' });
+  const cluster = await builtWith(plan, { to: 'storage-provisioner' });
   assert.deepEqual([buildsIn(cluster), cluster.refusals], [['software-build'], []]);
 });
 
 test('the first pod waits for no CSI driver, and a longer route still pushes its images', async () => {
-  const cluster = new Simulation(manifest, plan);
-  await cluster.run({ what: [], route: 'see-it-work' });
+  const cluster = await builtWith(plan, { route: 'see-it-work' });
   assert.deepEqual(buildsIn(cluster), ['etcd-build', 'base-build', 'control-build', 'node-build']);
   await cluster.run({ what: [], route: 'home-server', to: 'storage-provisioner' });
   assert.deepEqual([buildsIn(cluster).slice(4), cluster.refusals], [['software-build', 'storage-build'], []]);

@@ -1,25 +1,13 @@
 /** Asked of the real book: no renewed certificate may be forgotten on the workstation. */
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
-import { compileBook } from '../../runner/book/compile.ts';
-import type { Manifest } from '../../runner/book/manifest.ts';
-import { CHECKOUT } from '../../runner/state.ts';
+import { test } from 'node:test';
 import { init } from '../pki/init.ts';
-import { cleanUp, fullState, lab } from '../pki/testing/lab.ts';
+import { fullState } from '../pki/testing/lab.ts';
+import { manifest } from '../testing/book.ts';
+import { lab } from '../testing/plan.ts';
 import { stepsThatDeliver } from './testing/delivering.ts';
 
-after(cleanUp);
-
-let book: Manifest;
-before(async () => {
-  book = await compileBook(CHECKOUT);
-});
-
-const ids = (files: string[]): string[] =>
-  stepsThatDeliver(
-    book,
-    files.map(file => ({ file })),
-  ).map(({ id }) => id);
+const ids = (files: string[]): string[] => stepsThatDeliver(manifest, files).map(({ id }) => id);
 
 test('each certificate that a renewal replaces, and that is not for the workstation, is carried by a step', () => {
   const renewed = init(lab(), fullState(), { all: true }).map(({ file }) => file);

@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import {
   cpSync,
   existsSync,
-  mkdirSync,
   readdirSync,
   readFileSync,
   renameSync,
@@ -13,29 +12,26 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
+import { test } from 'node:test';
+import { findProgram } from '../../base/host-packages.ts';
+import { assertNone } from '../../base/testing/assert-none.ts';
+import { standIns } from '../../base/testing/environment.ts';
 import type { StatePaths } from '../../runner/state.ts';
+import { lab } from '../testing/plan.ts';
 import { backup } from './backup.ts';
 import { filesBelow } from './files.ts';
 import { init } from './init.ts';
 import { restore } from './restore.ts';
-import { cleanUp, emptyState, fullState, lab } from './testing/lab.ts';
+import { emptyState, fullState, openssl, refused } from './testing/lab.ts';
 
 const PASSPHRASE = 'correct horse battery staple';
 const knows = async () => PASSPHRASE;
 const mustNotAsk = async () => assert.fail('it asked for the passphrase');
 
-let state: StatePaths;
-let file: string;
-before(async () => {
-  state = fullState();
-  writeFileSync(state.plan, 'name: lab\n');
-  file = join(state.root, 'backup.pem');
-  await backup(state, file, knows);
-});
-after(cleanUp);
-
-const refused = (message: RegExp) => ({ code: 'pki-refused', message, next: /./ });
+const state = fullState();
+const file = join(state.root, 'backup.pem');
+writeFileSync(state.plan, 'name: lab\n');
+await backup(state, file, knows);
 
 const contents = (folder: string): Record<string, string> =>
   Object.fromEntries(filesBelow(folder).map(path => [path, readFileSync(join(folder, path), 'utf8')]));
@@ -43,19 +39,8 @@ const contents = (folder: string): Record<string, string> =>
 test('plain openssl and tar open a backup, without this program', () => {
   const folder = emptyState().root;
   writeFileSync(join(folder, 'passphrase'), `${PASSPHRASE}\n`);
-  const args = [
-    'cms',
-    '-decrypt',
-    '-inform',
-    'PEM',
-    '-in',
-    file,
-    '-inkey',
-    file,
-    '-passin',
-    `file:${join(folder, 'passphrase')}`,
-  ];
-  execFileSync('openssl', [...args, '-out', join(folder, 'all.tar')]);
+  const args = ['cms', '-decrypt', '-inform', 'PEM', '-in', file, '-inkey', file];
+  execFileSync('openssl', [...args, '-passin', `file:${folder}/passphrase`, '-out', join(folder, 'all.tar')]);
   execFileSync('tar', ['--extract', '--file', join(folder, 'all.tar'), '--directory', folder]);
   assert.deepEqual(contents(join(folder, 'pki')), contents(state.pki));
   assert.equal(readFileSync(join(folder, 'ssh', 'id_ed25519'), 'utf8'), readFileSync(state.sshKey, 'utf8'));
@@ -69,14 +54,10 @@ test('nothing secret can be read in a backup, and others cannot read even that',
     '-----BEGIN CMS-----',
   ]);
   assert.equal(statSync(file).mode & 0o777, 0o600);
-  const algorithms = spawnSync(
-    'openssl',
-    ['cms', '-cmsout', '-print', '-noout', '-inform', 'PEM', '-in', file],
-    { encoding: 'utf8' },
-  ).stdout;
+  const algorithms = openssl('cms', '-cmsout', '-print', '-noout', '-inform', 'PEM', '-in', file).output;
   assert.match(algorithms, /id-smime-ct-authEnvelopedData/);
   assert.match(algorithms, /aes-256-gcm/);
-  assert.match(spawnSync('openssl', ['asn1parse', '-in', file], { encoding: 'utf8' }).stdout, /:scrypt/);
+  assert.match(openssl('asn1parse', '-in', file).output, /:scrypt/);
 });
 
 test('restored into an empty place everything is as it was, and there is nothing to do', async () => {
@@ -85,10 +66,7 @@ test('restored into an empty place everything is as it was, and there is nothing
   assert.equal(written.length, filesBelow(state.pki).length + 4);
   assert.deepEqual(contents(other.pki), contents(state.pki));
   assert.deepEqual(init(lab(), other), []);
-  assert.deepEqual(
-    filesBelow(other.root).filter(path => path.startsWith('.')),
-    [],
-  );
+  assertNone(filesBelow(other.root), path => path.startsWith('.'));
 });
 
 test('a later backup needs no passphrase, and the same one opens it', async () => {
@@ -166,16 +144,11 @@ test('a backup of which one letter was changed, or the end is missing, is refuse
   const lines = readFileSync(file, 'utf8').split('\n');
   const middle = Math.floor(lines.length / 2);
   const line = lines[middle]!;
-  const changed = [
-    ...lines.slice(0, middle),
-    (line.startsWith('A') ? 'B' : 'A') + line.slice(1),
-    ...lines.slice(middle + 1),
-  ];
+  const changed = lines.with(middle, (line.startsWith('A') ? 'B' : 'A') + line.slice(1));
   const cut = [...lines.slice(0, middle), ...lines.slice(-2)];
   const changedKey = lines.with(8, lines[9]!);
   for (const broken of [changed, cut, changedKey, lines.slice(0, 20), lines.slice(0, 1)]) {
     const other = emptyState();
-    mkdirSync(other.root, { recursive: true });
     const bad = join(other.root, 'bad.pem');
     writeFileSync(bad, broken.join('\n'));
     await assert.rejects(restore(other, bad, [], knows), refused(/is damaged/));
@@ -197,27 +170,14 @@ test('where there is nothing to save, it says so', async () => {
   await assert.rejects(backup(other, join(other.root, 'b.pem'), mustNotAsk), refused(/nothing to save/));
 });
 
-test('the passphrase is never on a command line', async () => {
+test('the passphrase is never on a command line', async t => {
   const other = fullState();
-  const folder = join(other.root, 'bin');
-  mkdirSync(folder);
   const log = join(other.root, 'seen');
-  for (const program of ['openssl', 'tar']) {
-    const real = execFileSync('sh', ['-c', `command -v ${program}`], { encoding: 'utf8' }).trim();
-    writeFileSync(
-      join(folder, program),
-      `#!/bin/sh\n{ tr '\\0' '\\n' </proc/$$/cmdline; env; } >>${log}\nexec ${real} "$@"\n`,
-      { mode: 0o755 },
-    );
-  }
-  const path = process.env.PATH;
-  process.env.PATH = `${folder}:${path}`;
-  try {
-    await backup(other, join(other.root, 'b.pem'), knows);
-    await restore(emptyState(), join(other.root, 'b.pem'), [], knows);
-  } finally {
-    process.env.PATH = path;
-  }
+  const program = standIns(t);
+  for (const name of ['openssl', 'tar'])
+    program(name, `{ tr '\\0' '\\n' </proc/$$/cmdline; env; } >>${log}\nexec ${findProgram(name)} "$@"`);
+  await backup(other, join(other.root, 'b.pem'), knows);
+  await restore(emptyState(), join(other.root, 'b.pem'), [], knows);
   const seen = readFileSync(log, 'utf8');
   assert.match(seen, /authenveloped|-decrypt/i);
   assert.ok(!seen.includes(PASSPHRASE) && !seen.includes('PRIVATE KEY'));
@@ -278,13 +238,10 @@ test('a backup replaces no other file, and a refusal leaves nothing behind', asy
 test("a backup that couldn't be restored isn't written", async () => {
   const stick = emptyState().root;
   const otherCertificate = readFileSync(join(state.pki, 'etcd/ca.crt'), 'utf8');
+  const damage = (text: string) => text.split('\n').with(9, 'A'.repeat(64)).join('\n');
   for (const [name, change, why] of [
     ['root/ca.key', () => '', /ca.key is damaged/],
-    [
-      'backup/key.pem',
-      (text: string) => text.split('\n').with(9, 'A'.repeat(64)).join('\n'),
-      /key.pem is damaged/,
-    ],
+    ['backup/key.pem', damage, /key.pem is damaged/],
     ['backup/recipient.pem', () => otherCertificate, /can't be read back/],
   ] as const) {
     const other = copyOfState();

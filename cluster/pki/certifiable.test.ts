@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import type { Plan } from '../plan/plan.ts';
+import { lab, machine } from '../testing/plan.ts';
 import { init } from './init.ts';
-import { cleanUp, emptyState, lab, machine } from './testing/lab.ts';
-
-after(cleanUp);
+import { emptyState } from './testing/lab.ts';
 
 const REFUSED: [string, Partial<Plan>, RegExp][] = [
   ['without machines', { machines: [] }, /the plan has no machine/],

@@ -1,16 +1,11 @@
 /** The same questions put to Go's verifier, which is the one that etcd and Kubernetes use. */
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
-import { catalogue } from './catalogue.ts';
-import { issue, newStamp, publicHalf } from './certificate.ts';
+import { test } from 'node:test';
 import type { Certificate } from './entry.ts';
-import { newKey } from './keys.ts';
-import { cleanUp, emptyState, fullState, lab } from './testing/lab.ts';
-
-after(cleanUp);
+import { AUTHORITIES, emptyState, forged, fullState, LEAVES } from './testing/lab.ts';
 
 const go =
   ['/usr/local/go/bin/go', '/usr/lib/go/bin/go'].find(existsSync) ??
@@ -46,17 +41,20 @@ func main() {
 }
 `;
 
+import type { Usage } from './entry.ts';
+
 interface Question {
   Leaf: string;
   Root: string;
   Between?: string;
   Name?: string;
-  Usage: 'server' | 'client';
+  Usage: Usage;
 }
 
+const OK = /^ok$/;
+
 function ask(questions: Question[]): string[] {
-  const folder = join(emptyState().root, 'ask');
-  mkdirSync(folder);
+  const folder = emptyState().root;
   writeFileSync(join(folder, 'main.go'), PROGRAM);
   writeFileSync(join(folder, 'go.mod'), 'module ask\n\ngo 1.20\n');
   const input = questions.map(question => `${JSON.stringify(question)}\n`).join('');
@@ -69,80 +67,34 @@ test('Go accepts and refuses the same certificates as OpenSSL', {
 }, () => {
   const { pki } = fullState();
   const at = (file: string) => join(pki, `${file}.crt`);
-  const leaves = catalogue(lab()).filter(
-    entry => entry.kind === 'certificate' && !entry.authority,
-  ) as Certificate[];
-  const forged = (name: string, change: Partial<Certificate>): string => {
-    const entry = { ...leaves[0]!, usages: ['server'] as Certificate['usages'], ...change };
-    const certificate = readFileSync(at(entry.issuer), 'utf8');
-    const key = readFileSync(join(pki, `${entry.issuer}.key`), 'utf8');
-    writeFileSync(
-      at(name),
-      issue(entry, publicHalf(newKey(2048)), { certificate, key }, newStamp(entry, new Date(), certificate)),
-    );
-    return at(name);
-  };
+  const cases: [Question, RegExp][] = [];
+  const expect = (answer: RegExp, Leaf: string, root: string, Usage: Usage, more: Partial<Question> = {}) =>
+    cases.push([{ Leaf, Root: at(root), Usage, ...more }, answer]);
+  for (const { file, issuer, usages, names, addresses } of LEAVES) {
+    for (const Name of [...names, ...addresses]) expect(OK, at(file), issuer, 'server', { Name });
+    for (const usage of ['server', 'client'] as const)
+      expect(usages.includes(usage) ? OK : /incompatible key usage/, at(file), issuer, usage);
+    for (const other of AUTHORITIES.filter(other => other !== issuer))
+      expect(/unknown authority/, at(file), other, usages[0]!);
+    expect(OK, at(file), 'root/ca', usages[0]!, { Between: at(issuer) });
+  }
+  const api = at('machines/n1/kubernetes/apiserver');
+  expect(OK, api, 'kubernetes/anchor', 'server', { Name: 'kubernetes.default.svc' });
+  expect(/is valid for .*, not n2\.kfs\.internal/, api, 'kubernetes/ca', 'server', {
+    Name: 'n2.kfs.internal',
+  });
+  for (const [answer, name, change] of [
+    [/not permitted/, 'bank', { issuer: 'services/ca', names: ['bank.example'], addresses: [] }],
+    [/not permitted/, 'far', { issuer: 'services/ca', names: [], addresses: ['192.0.2.1'] }],
+    [/incompatible key usage/, 'proxy', { issuer: 'front-proxy/ca', names: ['api.kfs.internal'] }],
+  ] as [RegExp, string, Certificate][])
+    expect(answer, forged(pki, name, { ...change, usages: ['server'] }), 'root/ca', 'server', {
+      Between: at(change.issuer),
+    });
+  // A kubelet asks for a certificate in its bare node name: whoever trusts the Kubernetes CA itself accepts it.
+  const node = forged(pki, 'node', { issuer: 'kubernetes/ca', names: ['n7'], usages: ['server'] });
+  expect(OK, node, 'kubernetes/ca', 'server', { Name: 'n7' });
 
-  const cases: [Question, RegExp][] = leaves.flatMap(({ file, issuer, usages, names, addresses }) => [
-    ...[...names, ...addresses].map((Name): [Question, RegExp] => [
-      { Leaf: at(file), Root: at(issuer), Name, Usage: 'server' },
-      /^ok$/,
-    ]),
-    ...(['server', 'client'] as const).map((Usage): [Question, RegExp] => [
-      { Leaf: at(file), Root: at(issuer), Usage },
-      usages.includes(Usage) ? /^ok$/ : /incompatible key usage/,
-    ]),
-    ...['etcd/ca', 'kubernetes/ca', 'front-proxy/ca', 'services/ca']
-      .filter(other => other !== issuer)
-      .map((other): [Question, RegExp] => [
-        { Leaf: at(file), Root: at(other), Usage: usages[0]! },
-        /unknown authority/,
-      ]),
-    [{ Leaf: at(file), Root: at('root/ca'), Between: at(issuer), Usage: usages[0]! }, /^ok$/],
-  ]);
-  const api = { Leaf: at('machines/n1/kubernetes/apiserver'), Usage: 'server' as const };
-  const root = { Root: at('root/ca'), Usage: 'server' as const };
-  cases.push(
-    [{ ...api, Root: at('kubernetes/anchor'), Name: 'kubernetes.default.svc' }, /^ok$/],
-    [
-      { ...api, Root: at('kubernetes/ca'), Name: 'n2.kfs.internal' },
-      /certificate is valid for .*, not n2\.kfs\.internal/,
-    ],
-    [
-      {
-        ...root,
-        Leaf: forged('bank', { issuer: 'services/ca', names: ['bank.example'], addresses: [] }),
-        Between: at('services/ca'),
-      },
-      /not permitted/,
-    ],
-    [
-      {
-        ...root,
-        Leaf: forged('far', { issuer: 'services/ca', names: [], addresses: ['192.0.2.1'] }),
-        Between: at('services/ca'),
-      },
-      /not permitted/,
-    ],
-    [
-      {
-        ...root,
-        Leaf: forged('proxy', { issuer: 'front-proxy/ca', names: ['api.kfs.internal'] }),
-        Between: at('front-proxy/ca'),
-      },
-      /incompatible key usage/,
-    ],
-    // A kubelet asks for a certificate in its bare node name: whoever trusts the Kubernetes CA itself accepts it.
-    [
-      {
-        ...root,
-        Leaf: forged('node', { issuer: 'kubernetes/ca', names: ['n7'] }),
-        Root: at('kubernetes/ca'),
-        Name: 'n7',
-      },
-      /^ok$/,
-    ],
-  );
   const answers = ask(cases.map(([question]) => question));
   assert.equal(answers.length, cases.length);
   for (const [index, [question, expected]] of cases.entries())

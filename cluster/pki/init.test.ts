@@ -2,16 +2,13 @@ import assert from 'node:assert/strict';
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { chmodSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
+import { lab, machine } from '../testing/plan.ts';
 import { filesBelow } from './files.ts';
 import { init } from './init.ts';
 import { inventory } from './inventory.ts';
 import { makeExpiring } from './testing/expiring.ts';
-import { cleanUp, emptyState, fullState, lab, machine, picture } from './testing/lab.ts';
-
-after(cleanUp);
-
-const refusal = (message: RegExp) => ({ code: 'pki-refused', message, next: /./ });
+import { emptyState, fullState, picture, refused } from './testing/lab.ts';
 
 const years = (count: number): Date => new Date(Date.now() + count * 365 * 24 * 60 * 60 * 1000);
 
@@ -47,10 +44,8 @@ test('each private key belongs to the certificate beside it, and no two certific
   const keys = new Set<string>();
   for (const file of certificates) {
     const certificate = new X509Certificate(readFileSync(join(pki, file)));
-    assert.ok(
-      certificate.checkPrivateKey(createPrivateKey(readFileSync(join(pki, file.replace(/crt$/, 'key'))))),
-      file,
-    );
+    const key = createPrivateKey(readFileSync(join(pki, file.replace(/crt$/, 'key'))));
+    assert.ok(certificate.checkPrivateKey(key), file);
     assert.match(certificate.serialNumber, /^[4-7][0-9A-F]{31}$/);
     serials.add(certificate.serialNumber);
     keys.add(certificate.publicKey.export({ type: 'spki', format: 'pem' }) as string);
@@ -62,17 +57,10 @@ test('each private key belongs to the certificate beside it, and no two certific
 test('a new machine gets its own, and what is there is left alone', () => {
   const state = fullState();
   const plan = lab({ machines: [machine(1), machine(2, { roles: ['node'] })] });
-  const files = [
-    'node/ca.crt',
-    'node/bootstrap-token',
-    'node/kube-proxy.crt',
-    'node/kube-proxy.key',
-    'node/pod-routes.crt',
-    'node/pod-routes.key',
-    'services/ca.crt',
-  ];
+  const pairs = ['node/kube-proxy', 'node/pod-routes'].flatMap(name => [`${name}.crt`, `${name}.key`]);
   const ssh = ['ssh/ssh_host_ed25519_key', 'ssh/ssh_host_ed25519_key.pub'];
-  const expected = [...files, ...ssh].map(file => `machines/n2/${file}`);
+  const copies = ['node/ca.crt', 'node/bootstrap-token', 'services/ca.crt'];
+  const expected = [...pairs, ...ssh, ...copies].map(file => `machines/n2/${file}`);
   assert.deepEqual(changed(init(plan, state)), [state.knownHosts, ...expected].sort());
 });
 
@@ -87,7 +75,7 @@ test('only the asked part of the asked machine is made', () => {
 test('a part that needs an earlier one says which', () => {
   assert.throws(
     () => init(lab(), emptyState(), { parts: ['etcd'] }),
-    refusal(/needs etcd\/ca\.crt, which is missing/),
+    refused(/needs etcd\/ca\.crt, which is missing/),
   );
 });
 
@@ -156,18 +144,18 @@ test('with the root key offline everything goes on, until something needs the ro
   rmSync(join(state.pki, 'root', 'ca.key'));
   assert.deepEqual(init(lab(), state), []);
   assert.ok(init(lab({ machines: [machine(1), machine(2)] }), state).length > 10);
+  const renamed = lab({
+    domain: 'other.internal',
+    api: { name: 'api.other.internal', address: '10.77.0.10' },
+  });
   assert.throws(
-    () =>
-      init(
-        lab({ domain: 'other.internal', api: { name: 'api.other.internal', address: '10.77.0.10' } }),
-        state,
-      ),
-    refusal(/root\/ca\.crt must be replaced.*root\/ca\.key, which would sign it, is missing/),
+    () => init(renamed, state),
+    refused(/root\/ca\.crt must be replaced.*root\/ca\.key, which would sign it, is missing/),
   );
   rmSync(join(state.pki, 'etcd', 'ca.crt'));
   assert.throws(
     () => init(lab(), state),
-    refusal(/etcd\/ca\.crt must be made, but root\/ca\.key, which would sign it, is missing/),
+    refused(/etcd\/ca\.crt must be made, but root\/ca\.key, which would sign it, is missing/),
   );
 });
 
@@ -176,7 +164,7 @@ test('a key that is damaged is refused and not replaced', () => {
   const key = join(state.pki, 'etcd', 'ca.key');
   writeFileSync(key, readFileSync(key, 'utf8').slice(0, 700));
   const damaged = readFileSync(key, 'utf8');
-  assert.throws(() => init(lab(), state), refusal(/etcd\/ca\.key isn't a readable key/));
+  assert.throws(() => init(lab(), state), refused(/etcd\/ca\.key isn't a readable key/));
   assert.equal(readFileSync(key, 'utf8'), damaged);
 });
 
@@ -204,7 +192,7 @@ test('certificates from a clock that was ahead are reported, and renewal replace
   init(lab(), state, { parts: ['etcd'], all: true, now: years(1) });
   const due = () => inventory(state.pki).filter(each => each.due).length;
   assert.ok(due() > 0);
-  assert.throws(() => init(lab(), state), refusal(/isn't valid before/));
+  assert.throws(() => init(lab(), state), refused(/isn't valid before/));
   init(lab(), state, { due: true });
   assert.equal(due(), 0);
 });

@@ -4,12 +4,12 @@ import { spawnSync } from 'node:child_process';
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
+import { assertNone } from '../../base/testing/assert-none.ts';
+import { lab } from '../testing/plan.ts';
 import { filesBelow } from './files.ts';
 import { init } from './init.ts';
-import { cleanUp, fullState, lab, openssl } from './testing/lab.ts';
-
-after(cleanUp);
+import { AUTHORITIES, fullState, openssl } from './testing/lab.ts';
 
 /** A run that kills itself, as by `kill -9`, in front of its nth operation on a file, or in the middle of a write. */
 const DOOMED = `
@@ -42,12 +42,9 @@ test('killed in front of every kind of write, again and again, it still gets eve
   const script = join(state.root, 'doomed.mjs');
   writeFileSync(script, DOOMED);
   const program = join(import.meta.dirname, 'init.ts');
+  const given = [program, JSON.stringify(lab()), JSON.stringify(state)];
   const doomed = (count: number) =>
-    spawnSync(
-      process.execPath,
-      [script, String(count), program, JSON.stringify(lab()), JSON.stringify(state)],
-      { encoding: 'utf8' },
-    );
+    spawnSync(process.execPath, [script, String(count), ...given], { encoding: 'utf8' });
   let kills = 0;
   // Six or seven operations make a file: one more each time falls on each of them, in other files.
   for (let count = 0; ; count++) {
@@ -66,22 +63,11 @@ test('killed in front of every kind of write, again and again, it still gets eve
   }
   assert.ok(kills >= 9, `${kills} kills`);
   assert.deepEqual(init(lab(), state), []);
-  assert.deepEqual(
-    filesBelow(state.root).filter(file => file.includes('.part')),
-    [],
-  );
-  for (const file of filesBelow(join(state.pki, 'machines', 'n1')).filter(file => file.endsWith('.crt'))) {
-    const chain = ['etcd', 'kubernetes', 'front-proxy', 'services'].flatMap(name => [
-      '-untrusted',
-      join(state.pki, name, 'ca.crt'),
-    ]);
-    const answer = openssl(
-      'verify',
-      '-CAfile',
-      join(state.pki, 'root', 'ca.crt'),
-      ...chain,
-      join(state.pki, 'machines', 'n1', file),
-    );
+  assertNone(filesBelow(state.root), file => file.includes('.part'));
+  const at = (file: string) => join(state.pki, file);
+  const chain = AUTHORITIES.flatMap(name => ['-untrusted', at(`${name}.crt`)]);
+  for (const file of filesBelow(state.pki, 'machines/n1').filter(file => file.endsWith('.crt'))) {
+    const answer = openssl('verify', '-CAfile', at('root/ca.crt'), ...chain, at(file));
     assert.ok(answer.ok || file.endsWith('anchor.crt'), answer.output);
   }
 });

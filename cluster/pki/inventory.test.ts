@@ -1,13 +1,10 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
+import { inDays } from '../../lab/network/time.ts';
 import { inventory } from './inventory.ts';
-import { cleanUp, emptyState, fullState } from './testing/lab.ts';
-
-after(cleanUp);
-
-const days = (count: number): Date => new Date(Date.now() + count * 24 * 60 * 60 * 1000);
+import { emptyState, fullState } from './testing/lab.ts';
 
 test('every certificate is listed once: the root, the authorities, then what they signed', () => {
   const list = inventory(fullState().pki);
@@ -35,9 +32,9 @@ test('it says whose a certificate is, who signed it, for what names and for how 
 test('days left count down, and the last third is due', () => {
   const { pki } = fullState();
   const leaf = (now: Date) => inventory(pki, now).find(({ file }) => file === 'people/admin.crt')!;
-  assert.deepEqual([leaf(days(2433)).daysLeft, leaf(days(2433)).due], [1216, false]);
-  assert.deepEqual([leaf(days(2434)).daysLeft, leaf(days(2434)).due], [1215, true]);
-  assert.equal(leaf(days(3651)).daysLeft, -2);
+  assert.deepEqual([leaf(inDays(2433)).daysLeft, leaf(inDays(2433)).due], [1216, false]);
+  assert.deepEqual([leaf(inDays(2434)).daysLeft, leaf(inDays(2434)).due], [1215, true]);
+  assert.equal(leaf(inDays(3651)).daysLeft, -2);
 });
 
 test('a file that cannot be read is listed with the reason, and hides no other', () => {

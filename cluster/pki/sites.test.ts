@@ -3,12 +3,11 @@ import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
+import { lab } from '../testing/plan.ts';
 import { init } from './init.ts';
 import { inventory } from './inventory.ts';
-import { cleanUp, fullState, lab, openssl } from './testing/lab.ts';
-
-after(cleanUp);
+import { fullState, openssl } from './testing/lab.ts';
 
 const state = fullState();
 const at = (file: string) => join(state.pki, file);

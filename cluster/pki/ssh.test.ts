@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { after, test } from 'node:test';
-import { compileBook } from '../../runner/book/compile.ts';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { stepById } from '../../runner/book/order.ts';
 import { renderSshConfig } from '../plan/ssh.ts';
+import { manifest } from '../testing/book.ts';
+import { lab, machine } from '../testing/plan.ts';
 import { init } from './init.ts';
-import { cleanUp, emptyState, fullState, lab, machine } from './testing/lab.ts';
-
-after(cleanUp);
+import { emptyState, fullState } from './testing/lab.ts';
 
 const hostKey = (pki: string, name: string): string =>
   join(pki, 'machines', name, 'ssh', 'ssh_host_ed25519_key');
@@ -24,11 +24,9 @@ const pinned = (file: string, name: string): string =>
 
 test('ssh knows each machine by its name, its full name and its address, before it was ever seen', () => {
   const state = fullState();
-  const own = execFileSync('ssh-keygen', ['-y', '-f', hostKey(state.pki, 'n1')], { encoding: 'utf8' })
-    .split(' ')
-    .slice(0, 2)
-    .join(' ')
-    .trim();
+  const [own] = /^\S+ \S+/.exec(
+    execFileSync('ssh-keygen', ['-y', '-f', hostKey(state.pki, 'n1')]).toString(),
+  )!;
   assert.match(own, /^ssh-ed25519 /);
   for (const name of ['n1', 'n1.kfs.internal', '10.77.0.11'])
     assert.equal(pinned(state.knownHosts, name), own);
@@ -76,8 +74,7 @@ test("the book's check holds for a reader whose own ssh settings name keys for e
   const own = join(state.root, 'user_config');
   writeFileSync(own, 'Host *\n  IdentityFile ~/.ssh/id_other\n  IdentityFile ~/.ssh/id_more\n');
   writeFileSync(state.sshConfig, renderSshConfig(plan, state, { userConfig: own }));
-  const { steps } = await compileBook(resolve(import.meta.dirname, '../..'));
-  const check = steps.find(({ id }) => id === 'trust-ssh')?.check?.text ?? assert.fail('no such check');
+  const check = stepById(manifest, 'trust-ssh').check!.text;
   const env = {
     ...process.env,
     ...{ KFS_MACHINES: 'n1', KFS_FIRST: 'n1', KFS_DOMAIN: plan.domain },

@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { shellQuote } from '../../base/shell-word.ts';
+import { assertNone } from '../../base/testing/assert-none.ts';
 import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { statePaths } from '../../runner/state.ts';
 import { environmentFor, renderEnv } from './environment.ts';
@@ -33,10 +34,7 @@ test('a step on a machine sees the cluster and the machine, and nothing of the w
   assert.equal(env.KFS_CLUSTER_DNS, '10.96.0.10');
   assert.equal(env.KFS_MIRROR, 'http://192.0.2.10:8080');
   assert.equal(env.KFS_VERSION_LOCAL_PATH_PROVISIONER, '0.0.37');
-  assert.deepEqual(
-    Object.keys(env).filter(name => !name.startsWith('KFS_')),
-    [],
-  );
+  assertNone(Object.keys(env), name => !name.startsWith('KFS_'));
   assert.equal(env.KFS_STATE, undefined);
 });
 

@@ -1,10 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { testPlan } from '../testing/plan.ts';
-import type { Role } from './plan.ts';
+import { ALL, testPlan } from '../testing/plan.ts';
 import { CLUSTER_VARIABLES, followsMachines } from './variables.ts';
-
-const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
 
 test('exactly the variables that two more machines change are known to grow', () => {
   const [one, three] = [testPlan(ALL), testPlan(ALL, ALL, ALL)];

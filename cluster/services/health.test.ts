@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import type { Machine } from '../../runner/machine/machine.ts';
 import { eventually } from '../../runner/machine/testing/sshd.ts';
-import { cleanUp, emptyState, lab, machine } from '../pki/testing/lab.ts';
+import { emptyState } from '../pki/testing/lab.ts';
+import { lab, machine } from '../testing/plan.ts';
 import { HealthService } from './health.ts';
-
-after(cleanUp);
 
 /** Three real machines that never answer. The host key of n3 isn't pinned. */
 function service() {

@@ -3,26 +3,24 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } fr
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { execa, execaSync } from 'execa';
-import { compileBook } from '../../runner/book/compile.ts';
 import { markHandedOver } from '../../runner/journal/handover.ts';
 import { createRunner } from '../../runner/run/engine.ts';
-import { CHECKOUT, type StatePaths, statePaths } from '../../runner/state.ts';
+import { type StatePaths, statePaths } from '../../runner/state.ts';
 import { STATE_FORMAT } from '../migrations/state.ts';
 import { setPower, thaw } from '../migrations/testing/releases.ts';
 import { CLUSTER_RULES } from '../plan/for-runner.ts';
 import { loadPlan } from '../plan/load.ts';
+import { manifest } from '../testing/book.ts';
+import { assertFails, KFS, kfsIn } from '../testing/kfs.ts';
 import { readAbout } from './about.ts';
 import { machinesOf } from './machines.ts';
 import { openState } from './open.ts';
 
-const KFS = [process.execPath, join(CHECKOUT, 'cli/main.ts')];
-const kfs = ({ root }: StatePaths, ...words: string[]) =>
-  execa(KFS[0]!, [KFS[1]!, '--state', root, ...words], { reject: false });
 const planText = ({ plan }: StatePaths) => readFileSync(plan, 'utf8');
 
 test("two commands at once migrate a directory once, and say what they changed in the reader's plan", async t => {
   const paths = thaw(t, 'first-edition');
-  const both = await Promise.all([kfs(paths, 'plan', 'check'), kfs(paths, 'plan', 'check')]);
+  const both = await Promise.all([1, 2].map(() => kfsIn(paths.root).start('plan', 'check')));
   for (const { stdout } of both) assert.match(stdout, /no problems/);
   assert.equal(both.filter(({ stderr }) => stderr.includes('deleted the versions')).length, 1);
   assert.doesNotMatch(planText(paths), /^versions|1\.37\.2/m);
@@ -61,7 +59,7 @@ for (const [disk, prepare] of [
     const inside = ['--map-root-user', '--mount', 'sh', '-ec', `${prepare}; "$@"`, paths.root];
     const { stdout } = await execa('unshare', [
       ...inside,
-      ...KFS,
+      KFS,
       '--state',
       paths.root,
       'plan',
@@ -75,10 +73,11 @@ test('a directory of a newer version is refused by command and engine, and stays
   const paths = thaw(t);
   const newer = JSON.stringify({ format: STATE_FORMAT + 1, keys: 'of another shape' });
   writeFileSync(paths.about, newer);
-  const { exitCode, stderr } = await kfs(paths, 'lab', 'restore', 'keys');
-  assert.equal(exitCode, 3);
-  assert.match(stderr, /a newer version of kfs has written .*git pull/s);
-  const manifest = await compileBook(CHECKOUT);
+  assertFails(
+    kfsIn(paths.root)('lab', 'restore', 'keys'),
+    3,
+    /a newer version of kfs has written .*git pull/s,
+  );
   await assert.rejects(
     createRunner({ rules: CLUSTER_RULES, manifest, plan: null, paths }),
     /a newer version/,
@@ -97,7 +96,6 @@ test('opening creates no directory, and leaves one alone that holds no state', t
 });
 
 test('the engine takes no plan for the other kind of machines, at its start or later', async t => {
-  const manifest = await compileBook(CHECKOUT);
   for (const [own, other, refusal] of [
     ['lab', 'manual', /has a lab's keys/],
     ['manual', 'lab', /has the keys of real machines/],
@@ -114,13 +112,14 @@ test('the engine takes no plan for the other kind of machines, at its start or l
   }
 });
 
-test('keys belong to their machines as soon as they are made', async t => {
+test('keys belong to their machines as soon as they are made', t => {
   const paths = thaw(t);
   rmSync(paths.pki, { recursive: true });
-  assert.equal((await kfs(paths, 'pki', 'init', 'root')).exitCode, 0);
+  const kfs = kfsIn(paths.root);
+  kfs.ok('pki', 'init', 'root');
   setPower(paths, 'manual');
   for (const words of ['pki init', 'plan check'])
-    assert.match((await kfs(paths, ...words.split(' '))).stderr, /has a lab's keys.*kfs plan init/s);
+    assert.match(kfs(...words.split(' ')).stderr, /has a lab's keys.*kfs plan init/s);
 });
 
 test("keys that take the place of a lab's are judged anew, and a plan under another name doesn't decide", t => {

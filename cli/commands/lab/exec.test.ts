@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
+import { kfsIn } from '../../../cluster/testing/kfs.ts';
 import { insideLabArgv } from '../../../lab/ssh.ts';
 import { closedLab, noLab, planOf } from '../../../lab/testing/support.ts';
-import { CHECKOUT } from '../../../runner/state.ts';
 
 test('a program starts in the current directory, or is told that it does not', { skip: noLab }, async t => {
   const state = await mkdtemp(join(tmpdir(), 'kfs-exec-test-'));
@@ -19,8 +19,7 @@ test('a program starts in the current directory, or is told that it does not', {
   const cwd = join(state, 'disk', 'my files');
   await mkdir(cwd, { recursive: true });
   await writeFile(join(cwd, 'note'), 'found');
-  const exec = (...words: string[]) =>
-    execa(join(CHECKOUT, 'kfs'), ['--state', state, 'lab', 'exec', '--', ...words], { cwd, all: true });
+  const exec = (...words: string[]) => kfsIn(state, { cwd }).start('lab', 'exec', '--', ...words);
   await lab.up({ plan: await planOf(state, 1, 'uml'), settings: { disk: 2, data: 1 } });
 
   assert.equal((await exec('cat', 'note')).all, 'found');
@@ -30,6 +29,6 @@ test('a program starts in the current directory, or is told that it does not', {
   const [program, ...words] = insideLabArgv(await lab.insidePid(), hide);
   await execa(program!, words);
   const { stdout, stderr } = await exec('pwd');
-  assert.equal(stdout, '/');
+  assert.equal(stdout, '/\n');
   assert.match(stderr, /the lab can't see .*my files, so pwd starts in \//);
 });

@@ -1,73 +1,60 @@
 import assert from 'node:assert/strict';
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { CHECKOUT } from '../../../runner/state.ts';
+import { replaceFile } from '../../../base/replace-file.ts';
+import { assertNone } from '../../../base/testing/assert-none.ts';
+import { assertFails, kfsIn } from '../../../cluster/testing/kfs.ts';
+import { statePaths } from '../../../runner/state.ts';
 import { loadComponents } from '../../../software/component.ts';
 import { mirrorPath } from '../../../software/pinned.ts';
 import { testFolder } from '../../../software/testing/folder.ts';
 
-const MAIN = join(CHECKOUT, 'cli', 'main.ts');
-
-/** `kfs` with a state directory and a cache of its own. */
-function kfs(folder: string, ...args: string[]): { status: number | null; stdout: string; stderr: string } {
-  return spawnSync(process.execPath, [MAIN, '--state', join(folder, 'state'), ...args], {
-    encoding: 'utf8',
-    env: { ...process.env, XDG_CACHE_HOME: join(folder, 'cache') },
-  });
-}
-
-function started(t: TestContext, folder: string, ...args: string[]): ChildProcess {
-  const child = spawn(process.execPath, [MAIN, '--state', join(folder, 'state'), ...args], { stdio: 'pipe' });
-  t.after(() => child.kill('SIGKILL'));
-  return child;
+/** With a state directory and a cache of its own. */
+function workstation(t: TestContext) {
+  const { root, mirror } = statePaths(join(testFolder(t), 'state'));
+  return { kfs: kfsIn(root), list: join(mirror, 'SHA256SUMS') };
 }
 
 test('status lists every component, with nothing built in an empty cache', t => {
-  const { status, stdout } = kfs(testFolder(t), 'software', 'status', '--json');
-  assert.equal(status, 0);
-  const rows = JSON.parse(stdout) as { name: string; built: boolean; bytes: number }[];
-  assert.deepEqual(
-    rows.filter(({ built }) => built),
-    [],
+  const rows: { name: string; built: boolean }[] = JSON.parse(
+    workstation(t).kfs.ok('software', 'status', '--json'),
   );
+  assertNone(rows, ({ built }) => built);
   assert.ok(rows.some(({ name }) => name === 'etcd'));
 });
 
 test('a component that does not exist is refused with the names of those that do', t => {
-  const { status, stderr } = kfs(testFolder(t), 'software', 'build', 'etdc');
-  assert.equal(status, 2);
-  assert.match(stderr, /there is no component etdc\n.*→ .*\betcd, .*\bkubernetes\b/);
+  const { kfs } = workstation(t);
+  assertFails(
+    kfs('software', 'build', 'etdc'),
+    2,
+    /there is no component etdc\n.*→ .*\betcd, .*\bkubernetes\b/,
+  );
 });
 
 test('verifying a mirror that is not there, or is not right, fails and says what to do', t => {
-  const folder = testFolder(t);
-  const none = kfs(folder, 'mirror', 'verify');
-  assert.match(none.stderr, /there is no mirror in .*\n.*→ kfs software build/);
-  const mirror = join(folder, 'state', 'mirror');
-  mkdirSync(mirror, { recursive: true });
+  const { kfs, list } = workstation(t);
+  assertFails(kfs('mirror', 'verify'), 3, /there is no mirror in .*\n.*→ kfs software build/);
   const etcd = mirrorPath(loadComponents().find(({ name }) => name === 'etcd')!, 'etcd');
-  writeFileSync(join(mirror, 'SHA256SUMS'), `${'0'.repeat(64)}  ${etcd}\n`);
-  const wrong = kfs(folder, 'mirror', 'verify');
+  replaceFile(list, `${'0'.repeat(64)}  ${etcd}\n`);
+  const wrong = kfs('mirror', 'verify');
   assert.equal(wrong.stdout, `${etcd} is missing\n`);
-  assert.match(
-    wrong.stderr,
+  assertFails(
+    wrong,
+    3,
     /one file in the mirror is missing or has changed\n.*→ repair the mirror: kfs software build/,
   );
-  assert.deepEqual([none.status, wrong.status], [3, 3]);
 });
 
 test('mirror serve says where it is, serves, and ends with Ctrl-C', async t => {
-  const folder = testFolder(t);
-  const mirror = join(folder, 'state', 'mirror');
-  mkdirSync(mirror, { recursive: true });
-  writeFileSync(join(mirror, 'SHA256SUMS'), 'sums\n');
-  const child = started(t, folder, 'mirror', 'serve', '--port', '0');
-  const [line] = (await once(child.stdout ?? assert.fail(), 'data')) as [Buffer];
+  const { kfs, list } = workstation(t);
+  replaceFile(list, 'sums\n');
+  const child = kfs.start('mirror', 'serve', '--port', '0');
+  t.after(() => child.kill('SIGKILL'));
+  const [line] = (await once(child.stdout, 'data')) as [Buffer];
   const [, url = ''] = line.toString().match(/^the mirror is at (http:\S+)\n$/) ?? [];
   assert.equal(await (await fetch(`${url}/SHA256SUMS`)).text(), 'sums\n');
   child.kill('SIGINT');
-  assert.deepEqual(await once(child, 'exit'), [0, null]);
+  assert.equal((await child).exitCode, 0);
 });

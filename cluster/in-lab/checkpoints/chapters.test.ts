@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { CheckpointStore } from '../../../lab/checkpoints/states.ts';
 import { proposePlan } from '../../../lab/spec.ts';
-import { compileBook } from '../../../runner/book/compile.ts';
-import { CHECKOUT, statePaths } from '../../../runner/state.ts';
+import { statePaths } from '../../../runner/state.ts';
 import { loadPlan } from '../../plan/load.ts';
+import { manifest } from '../../testing/book.ts';
 import { ChapterCheckpoints } from './chapters.ts';
 import { chapterEnds } from './keys.ts';
 import { digestOfProgram } from './program.ts';
@@ -18,7 +18,7 @@ test('a run begins at no state that is patched or whose certificates are due, ho
   const paths = statePaths(join(folder, 'state'));
   mkdirSync(join(paths.root, 'disks'), { recursive: true });
   writeFileSync(paths.plan, proposePlan(1, 'uml', 'lab/ssh_config'));
-  const [manifest, plan] = [await compileBook(CHECKOUT), loadPlan(paths.plan)];
+  const plan = loadPlan(paths.plan);
   const keeper = digestOfProgram(['lab/keeper/keeper.ts']);
   const end = chapterEnds(manifest, plan, paths, keeper).find(
     ({ chapter }) => chapter === 'one-machine/etcd',

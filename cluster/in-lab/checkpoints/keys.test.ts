@@ -1,27 +1,20 @@
 /** On the real book and the real program: which chapters a change makes run again. */
 import assert from 'node:assert/strict';
-import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
+import { test } from 'node:test';
+import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { proposePlan } from '../../../lab/spec.ts';
 import { compileBook } from '../../../runner/book/compile.ts';
 import type { Manifest } from '../../../runner/book/manifest.ts';
 import { CHECKOUT, statePaths } from '../../../runner/state.ts';
 import { loadPlan } from '../../plan/load.ts';
 import type { Plan } from '../../plan/plan.ts';
+import { manifest } from '../../testing/book.ts';
 import { chapterEnds } from './keys.ts';
 
-let folder: string;
-let manifest: Manifest;
-let plan: Plan;
-
-before(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'kfs-keys-'));
-  manifest = await compileBook(CHECKOUT);
-  plan = planWith(text => text);
-});
-after(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
+const plan = planWith(text => text);
 
 function planWith(change: (text: string) => string): Plan {
   const file = join(folder, 'cluster.yaml');

@@ -3,9 +3,11 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { assertNone } from '../../../base/testing/assert-none.ts';
 import { tempFolder } from '../../../base/testing/temp-folder.ts';
-import { compileBook } from '../../../runner/book/compile.ts';
+import { findStep } from '../../../runner/book/order.ts';
 import { CHECKOUT } from '../../../runner/state.ts';
+import { manifest } from '../../testing/book.ts';
 import { type Benchmark, choose, readBenchmark, scriptOf } from './controls.ts';
 
 /** How many controls each section of edition 2.0.1 has. Within a section they are numbered without a gap. */
@@ -44,13 +46,8 @@ test('every control of the benchmark is there once, in its section, in order', (
   assert.deepEqual(found, expected);
 });
 
-test('every step that is said to meet a control is in the book', async () => {
-  const { steps } = await compileBook(CHECKOUT);
-  const known = new Set(steps.map(({ id }) => id));
-  const lost = controls.flatMap(({ id, steps }) =>
-    steps.filter(step => !known.has(step)).map(step => `${id}: ${step}`),
-  );
-  assert.deepEqual(lost, []);
+test('every step that is said to meet a control is in the book', () => {
+  for (const { steps } of controls) assertNone(steps, step => !findStep(manifest, step));
 });
 
 test('every command is sound shell', () => {
@@ -66,6 +63,8 @@ test('every command is sound shell', () => {
   assert.equal(stdout, '');
 });
 
+const run = (command: string) => spawnSync('bash', ['-euo', 'pipefail', '-c', `${functions}\n${command}`]);
+
 const failing: [string, string][] = [
   ['a line that is missing', "printf 'a\\nb\\n' | has a c"],
   ['a line that is only a part of another', "printf 'ab\\n' | has a"],
@@ -80,13 +79,7 @@ const failing: [string, string][] = [
 ];
 for (const [what, command] of failing)
   test(`a command fails at ${what}`, () => {
-    const sudo = 'sudo() { "$@"; }\n';
-    const { status, error } = spawnSync('bash', [
-      '-euo',
-      'pipefail',
-      '-c',
-      `${sudo}${functions}\n${command}`,
-    ]);
+    const { status, error } = run(`sudo() { "$@"; }\n${command}`);
     assert.ifError(error);
     assert.notEqual(status, 0);
   });
@@ -94,7 +87,7 @@ for (const [what, command] of failing)
 test('a command holds when everything is as it says', () => {
   const command =
     "printf -- '--a=1\\n--b\\n' | has '--a=.*' --b; echo a | every a; echo a | lacks --x; true | none";
-  const { status, stderr } = spawnSync('bash', ['-euo', 'pipefail', '-c', `${functions}\n${command}`]);
+  const { status, stderr } = run(command);
   assert.equal(status, 0, String(stderr));
 });
 

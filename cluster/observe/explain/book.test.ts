@@ -3,19 +3,19 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { compileBook } from '../../../runner/book/compile.ts';
+import { assertNone } from '../../../base/testing/assert-none.ts';
 import { effectsOf } from '../../../runner/book/effects.ts';
 import { expandBody } from '../../../runner/book/files.ts';
 import { UNKNOWN } from '../../../runner/book/shell/expand.ts';
 import { parseShell } from '../../../runner/book/shell/parse.ts';
 import { commandsOf } from '../../../runner/book/shell/tree.ts';
 import { CHECKOUT } from '../../../runner/state.ts';
+import { manifest } from '../../testing/book.ts';
 import { isBelow } from './claims.ts';
 import { type ExplainedMachine, findingsOf } from './model/model.ts';
 import { matcher, readNotes } from './notes.ts';
 import { ROOTS } from './scene.ts';
 
-const manifest = await compileBook(CHECKOUT);
 const notes = readNotes();
 const recording: ExplainedMachine = JSON.parse(
   readFileSync(join(CHECKOUT, 'public/recordings/machine.json'), 'utf8'),
@@ -104,10 +104,7 @@ test('the notes and the recording name only steps that exist', () => {
     ...[...notes.created, ...notes.units].flatMap(({ step }) => step ?? []),
     ...recording.origins.flatMap(({ href }) => href?.split('#step-')[1] ?? []),
   ];
-  assert.deepEqual(
-    named.filter(id => !ids.has(id)),
-    [],
-  );
+  assertNone(named, id => !ids.has(id));
 });
 
 test('the recorded machine has nothing unexplained, and no key', () => {

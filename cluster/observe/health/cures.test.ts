@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { assertNone } from '../../../base/testing/assert-none.ts';
 import { readBook } from '../../../runner/book/compile.ts';
 import { CHECKOUT } from '../../../runner/state.ts';
 import { STEPS } from '../../known-steps.ts';
@@ -20,10 +21,7 @@ test('every cure and every part leads to a page and a heading of the book', () =
     ...[...ALERT_KINDS.values()].map(({ page }) => page),
     ...SUBJECTS.map(({ chapter }) => chapter),
   ];
-  assert.deepEqual(
-    links.filter(({ path }) => !places.includes(path)),
-    [],
-  );
+  assertNone(links, ({ path }) => !places.includes(path));
 });
 
 test('every part waits for a step of the chapter that it names', () => {
@@ -37,10 +35,7 @@ test('a test of kfs-status that the book installs has a cure of its own', () => 
   const paths = book.manifest.steps.flatMap(({ files }) => files.map(({ path }) => path));
   const names = paths.flatMap(path => /^\/etc\/kfs\/(?:status|cluster)\.d\/(.+)\.sh$/.exec(path)?.[1] ?? []);
   assert.ok(names.includes('etcd'));
-  assert.deepEqual(
-    names.filter(name => cureOfTest(name, 'n1').next.includes('status.d')),
-    [],
-  );
+  assertNone(names, name => cureOfTest(name, 'n1').next.includes('status.d'));
 });
 
 test('health and joining agree on the step that brings volumes', () => {

@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict';
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { sshMachine } from '../../../runner/machine/ssh.ts';
 import { cannotRunSshd, TestSshd } from '../../../runner/machine/testing/sshd.ts';
-import { cleanUp, fullState, lab } from '../../pki/testing/lab.ts';
+import { fullState } from '../../pki/testing/lab.ts';
+import { lab } from '../../testing/plan.ts';
 import { askKubernetes } from './kubernetes.ts';
 import { startApiServer } from './testing/api-server.ts';
-
-after(cleanUp);
 
 test('nodes and pods come through ssh, and only from a server of the right CA', {
   skip: cannotRunSshd(),

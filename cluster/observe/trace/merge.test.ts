@@ -1,9 +1,10 @@
 /** On evidence from the lab: the page's three recordings, and a trace whose container crashed. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { assertNone } from '../../../base/testing/assert-none.ts';
 import { RECORDINGS } from '../../../components/trace/recordings.ts';
-import { compileBook } from '../../../runner/book/compile.ts';
-import { CHECKOUT } from '../../../runner/state.ts';
+import { findStep } from '../../../runner/book/order.ts';
+import { manifest } from '../../testing/book.ts';
 import { type Evidence, evidenceSchema, type Line } from './evidence.ts';
 import { piecesOf } from './excerpt.ts';
 import { Facts } from './facts.ts';
@@ -58,9 +59,8 @@ test('a whole trace has every component in order, each with its own line', () =>
   assert.deepEqual([times.length, times], [15, times.toSorted((a, b) => a - b)]);
 });
 
-test('each event links to a step of the book', async () => {
-  const steps = (await compileBook(CHECKOUT)).steps.map(({ id }) => id);
-  for (const { step } of merge(apply).events) assert.ok(steps.includes(step), step);
+test('each event links to a step of the book', () => {
+  assertNone(merge(apply).events, ({ step }) => !findStep(manifest, step));
 });
 
 for (const [name, lane, id] of [

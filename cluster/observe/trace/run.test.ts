@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { statePaths } from '../../../runner/state.ts';
-import { testPlan } from '../../testing/plan.ts';
+import { ALL, testPlan } from '../../testing/plan.ts';
 import { TraceRun } from './run.ts';
 
 const cluster = {
   paths: statePaths('/nonexistent'),
-  plan: testPlan(['etcd', 'control', 'storage', 'node']),
+  plan: testPlan(ALL),
   machine: () => assert.fail('no machine may be asked'),
 };
 

@@ -1,27 +1,21 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { replaceFile } from '../../../base/replace-file.ts';
-import { compileBook } from '../../../runner/book/compile.ts';
 import { testBook } from '../../../runner/run/testing/book.ts';
-import { CHECKOUT, statePaths } from '../../../runner/state.ts';
+import { statePaths } from '../../../runner/state.ts';
 import { testFolder } from '../../../software/testing/folder.ts';
 import { backupKeyFile } from '../../pki/backup-key.ts';
 import type { Role } from '../../plan/plan.ts';
-import { testPlan } from '../../testing/plan.ts';
+import { builtWith } from '../../testing/book.ts';
+import { ALL, backup, testPlan } from '../../testing/plan.ts';
 import { openFixture } from '../../testing/runner.ts';
-import { Simulation } from '../../testing/simulation.ts';
 import { saveKeysIfStale, whereKeysAllow } from './keys.ts';
 
-const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
-const planOf = (...roles: Role[][]) => ({
-  ...testPlan(...roles),
-  backup: { target: 'rest:http://10.0.0.2/lab', hour: 3 },
-});
+const planOf = (...roles: Role[][]) => ({ ...testPlan(...roles), backup });
 const KEYS = { step: 'backup-keys', subject: 'workstation' };
 
 test('a join and a removal put the plan and the keys into the backup again', async () => {
-  const one = new Simulation(await compileBook(CHECKOUT), planOf(ALL));
-  await one.run({ what: [] });
+  const one = await builtWith(planOf(ALL), {});
   const grown = one.under(planOf(ALL, ['node'], ['node']));
   assert.equal(await grown.join(['n2', 'n3']), undefined);
   const shrunk = grown.under(planOf(ALL, ['node']));

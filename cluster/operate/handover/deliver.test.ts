@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { linkSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { standIns } from '../../../base/testing/environment.ts';
 import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { statePaths } from '../../../runner/state.ts';
 import { formatSums } from '../../../software/sums.ts';
@@ -59,13 +60,10 @@ test('a lab may save its state while the software is being sent', async t => {
 });
 
 test("a tar that is killed between two files doesn't count as one that saw a link", async t => {
-  const { root, shared, bundle, machine } = await mirrorAndCluster(t);
+  const { shared, bundle, machine } = await mirrorAndCluster(t);
   // Only the tar that creates the archive. To the other end, what it has written is complete.
-  const script = `#!/bin/sh\nPATH=\${PATH#*:}\ntest "$1" = --create || exec tar "$@"\ntar --create --file=- --files-from=/dev/null\nkill -KILL $$\n`;
-  writeFileSync(join(root, 'tar'), script, { mode: 0o755 });
-  const { PATH } = process.env;
-  process.env.PATH = `${root}:${PATH}`;
-  t.after(() => Object.assign(process.env, { PATH }));
+  const script = `test "$1" = --create || exec tar "$@"\ntar --create --file=- --files-from=/dev/null\nkill -KILL $$`;
+  standIns(t)('tar', `PATH=\${PATH#*:}\n${script}`);
   await assert.rejects(deliver(machine, bundle, shared), /tar failed/);
   assert.equal(await hasArrived(machine, bundle, shared), false);
 });

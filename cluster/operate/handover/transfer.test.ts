@@ -17,19 +17,19 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
+import { assertNone } from '../../../base/testing/assert-none.ts';
 import type { JournalEvent } from '../../../runner/events.ts';
 import { handedOverSince } from '../../../runner/journal/handover.ts';
 import { openJournal } from '../../../runner/journal/journal.ts';
 import { readJournal } from '../../../runner/journal/read-journal.ts';
 import type { StatePaths } from '../../../runner/state.ts';
-import { cleanUp, emptyState, PLAN, picture } from '../../pki/testing/lab.ts';
+import { emptyState, picture } from '../../pki/testing/lab.ts';
+import { PLAN } from '../../testing/plan.ts';
 import { SHARED } from './bundles.ts';
 import { Remote } from './remote.ts';
 import { workstationAndCluster } from './testing/cluster.ts';
 import { handOver, takeBack, takeBackWithoutCluster } from './transfer.ts';
-
-after(cleanUp);
 
 const away = (paths: StatePaths) =>
   handOver(
@@ -83,10 +83,7 @@ test("the cluster's work comes back, what it replaces is kept, and no secret sta
   for (const name of privateFiles) put(here, name, 'stays here');
   await away(here);
   assert.throws(() => openJournal(here), { code: 'state-busy' });
-  assert.deepEqual(
-    ['pki/root/ca.key', ...privateFiles].filter(name => has(there, name)),
-    [],
-  );
+  assertNone(['pki/root/ca.key', ...privateFiles], name => has(there, name));
   assert.equal(read(there, 'pki/root/ca.crt'), read(here, 'pki/root/ca.crt'));
   assert.equal(read(there, 'bin/kubectl'), `ssh -F ${SHARED}/ssh/config`);
   assert.match(log(), /try-restart api-address.target/);

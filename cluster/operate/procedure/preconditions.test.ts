@@ -2,17 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { compileBook } from '../../../runner/book/compile.ts';
-import { CHECKOUT } from '../../../runner/state.ts';
-import type { Role } from '../../plan/plan.ts';
-import { testPlan } from '../../testing/plan.ts';
+import { manifest } from '../../testing/book.ts';
+import { ALL, testPlan } from '../../testing/plan.ts';
 import { Simulation } from '../../testing/simulation.ts';
 import { preconditions, startingOver } from './preconditions.ts';
 import { stepsOf, unsaved } from './run.ts';
 import { operatorOf } from './testing/operator.ts';
 
-const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
-const manifest = await compileBook(CHECKOUT);
 const commit = 'restore-etcd-members';
 
 test('wherever a restore of etcd fails, the next attempt starts over unless all members are rebuilt', async () => {

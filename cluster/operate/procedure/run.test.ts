@@ -2,44 +2,34 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { assertNone } from '../../../base/testing/assert-none.ts';
 import { tempFolder } from '../../../base/testing/temp-folder.ts';
-import { compileBook } from '../../../runner/book/compile.ts';
 import { NEVER_STARTED } from '../../../runner/run/attempt/never-started.ts';
-import { CHECKOUT, statePaths } from '../../../runner/state.ts';
+import { statePaths } from '../../../runner/state.ts';
 import { METRICS_DEFAULTS } from '../../features/metrics.ts';
 import { isWhole } from '../../in-lab/checkpoints/chapters.ts';
 import { catalogue } from '../../pki/catalogue.ts';
-import type { Role } from '../../plan/plan.ts';
-import { testPlan } from '../../testing/plan.ts';
+import { builtWith, edition, idOf, manifest, stepsIn } from '../../testing/book.ts';
+import { ALL, alerts, applications, backup, testPlan } from '../../testing/plan.ts';
 import { Simulation } from '../../testing/simulation.ts';
 import { stepsThatDeliver } from '../testing/delivering.ts';
 import { ProcedureProgress } from './progress.ts';
 import { needsUpgrade, runProcedure, stepsOf, unsaved } from './run.ts';
 import { operatorOf } from './testing/operator.ts';
 
-const ALL: Role[] = ['etcd', 'control', 'storage', 'node'];
-const applications = { door: '10.0.0.210', addresses: '10.0.0.211-10.0.0.219', sites: [] };
-const backup = { target: 'rest:http://10.0.0.2/lab', hour: 3 };
-const alerts = { server: 'http://10.0.0.2/lab', hour: 8 };
 const three = { ...testPlan(ALL, ALL, ALL), applications, backup, alerts, metrics: METRICS_DEFAULTS };
-const manifest = await compileBook(CHECKOUT);
-const finished = new Simulation(manifest, three);
-await finished.run({ what: [], drills: true });
+const finished = await builtWith(three);
 
 test('no run of the book, a part, or a page includes a step that must be asked for', async () => {
   const asked = manifest.steps.filter(step => step.asked);
   assert.ok(asked.some(({ id }) => id === 'restore-etcd-members'));
   const cluster = finished.under(three);
   await cluster.run({ what: ['living-with-it', ...asked.map(({ page }) => page)], drills: true });
-  assert.deepEqual(
-    [...finished.ran, ...cluster.ran].filter(cell => cluster.core.step(cell.split(' ')[0]!).asked),
-    [],
-  );
+  assertNone(stepsIn([...finished.ran, ...cluster.ran]), ({ asked }) => asked);
 });
 
 test("the lab saves a chapter's end, unless such a step has changed the cluster", async () => {
-  const cluster = new Simulation(manifest, testPlan(ALL));
-  await cluster.run({ what: [], to: 'one-machine/etcd', drills: true });
+  const cluster = await builtWith(testPlan(ALL), { to: 'one-machine/etcd', drills: true });
   const { runner } = operatorOf(cluster);
   assert.equal(isWhole(runner, 'etcd-power-cut'), true);
   await cluster.run({ what: ['restore-etcd-stop'] });
@@ -50,17 +40,13 @@ for (const name of ['restore-etcd', 'renew', 'replace-disk', 'shutdown']) {
   test(`the engine accepts each step of ${name}, in the order of the list`, async () => {
     const operator = operatorOf(finished.under(three));
     assert.equal(await runProcedure(operator, stepsOf(operator, name), unsaved()), undefined);
-    assert.deepEqual(
-      [...new Set(operator.asked.map(cell => cell.split(' ')[0]))],
-      manifest.procedures![name],
-    );
+    assert.deepEqual([...new Set(operator.asked.map(idOf))], manifest.procedures![name]);
   });
 }
 
 // kfs upgrade refuses a machine with a certificate that expires soon, so the renewal must get that far without it.
 test('after an update of the book, a renewal reaches all machines before it asks for an upgrade', async () => {
-  const steps = manifest.steps.map(step => (step.id === 'node-token' ? { ...step, digest: 'newer' } : step));
-  const operator = operatorOf(finished.under(three, { ...manifest, steps }));
+  const operator = operatorOf(finished.under(three, edition(['node-token'])));
   const obstacle = (await runProcedure(operator, stepsOf(operator, 'renew'), unsaved()))!;
   assert.equal(obstacle.cell?.step, 'node-metrics');
   for (const id of ['control-keys', 'node-keys', 'apps-certificate-status'])
@@ -94,16 +80,12 @@ test('a new disk in one machine runs nothing for the others', async () => {
 
 test("a renewal has every step that delivers a certificate, but none that the reader hasn't reached", async () => {
   const leaves = catalogue(three).filter(entry => entry.kind === 'certificate' && !entry.authority);
-  const delivering = stepsThatDeliver(
-    manifest,
-    leaves.map(({ file }) => ({ file: `${file}.crt` })),
-  );
+  const files = leaves.map(({ file }) => `${file}.crt`);
+  const delivering = stepsThatDeliver(manifest, files);
   assert.ok(delivering.length > 4);
   for (const { id } of delivering) assert.ok(manifest.procedures!.renew!.includes(id), id);
 
-  const early = new Simulation(manifest, three);
-  await early.run({ what: [], to: 'etcd-client' });
-  const operator = operatorOf(early);
+  const operator = operatorOf(await builtWith(three, { to: 'etcd-client' }));
   assert.equal(await runProcedure(operator, stepsOf(operator, 'renew'), unsaved()), undefined);
   assert.ok(operator.asked.includes('etcd-keys n1'));
   assert.ok(!operator.asked.includes('control-keys n1'));

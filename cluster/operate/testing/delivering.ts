@@ -1,20 +1,13 @@
 /** Finds the steps that copy certificates to their users, so that tests can prove that `kfs renew` has them all. */
 import { dirname } from 'node:path';
 import type { Manifest, Step } from '../../../runner/book/manifest.ts';
-import type { Change } from '../../pki/init.ts';
 
 /** What the workstation uses from where it is. */
 const STAYS = /^(people|workstation)\//;
 
-/** In the book's order; `changes` as `kfs pki renew` tells them. */
-export function stepsThatDeliver(
-  { steps }: Pick<Manifest, 'steps'>,
-  changes: Pick<Change, 'file'>[],
-): Step[] {
-  const places = changes
-    .map(({ file }) => file)
-    .filter(file => file.endsWith('.crt') && !STAYS.test(file))
-    .map(placeOf);
+/** In the book's order. The files are named as `kfs pki renew` names them. */
+export function stepsThatDeliver({ steps }: Pick<Manifest, 'steps'>, files: string[]): Step[] {
+  const places = files.filter(file => file.endsWith('.crt') && !STAYS.test(file)).map(placeOf);
   return steps.filter(({ kind, text }) => kind === 'step' && places.some(place => text.includes(place)));
 }
 

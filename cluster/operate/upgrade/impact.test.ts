@@ -1,12 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { compileBook } from '../../../runner/book/compile.ts';
 import type { Cell } from '../../../runner/events.ts';
-import { CHECKOUT } from '../../../runner/state.ts';
+import { manifest } from '../../testing/book.ts';
 import { impactText } from './impact.ts';
 
-test('a run says which finished steps it does again, and what that interrupts', async () => {
-  const manifest = await compileBook(CHECKOUT);
+test('a run says which finished steps it does again, and what that interrupts', () => {
   const cell = (step: string, subject: string, status: Cell['status']): Cell => ({
     step,
     subject,

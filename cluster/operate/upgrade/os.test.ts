@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { among, builtWith, onAll } from '../../testing/book.ts';
 import { unsaved } from '../procedure/run.ts';
 import { operatorOf } from '../procedure/testing/operator.ts';
 import { imageToLeave, upgradeOs } from './os.ts';
-import { among, builtWith, onAll, planOf } from './testing/cluster.ts';
+import { planOf } from './testing/cluster.ts';
 
 const built = await builtWith(planOf());
 const TURN = ['upgrade-os-write', 'upgrade-drain', 'upgrade-os-try', 'upgrade-uncordon'];

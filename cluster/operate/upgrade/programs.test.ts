@@ -1,12 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { assertNone } from '../../../base/testing/assert-none.ts';
 import { keyOf } from '../../../runner/run/cells/subjects.ts';
 import type { Plan } from '../../plan/plan.ts';
-import { Simulation } from '../../testing/simulation.ts';
+import { among, builtWith, edition, idOf, manifest, onAll, stepsIn } from '../../testing/book.ts';
+import type { Simulation } from '../../testing/simulation.ts';
 import { unsaved } from '../procedure/run.ts';
 import { operatorOf } from '../procedure/testing/operator.ts';
 import { upgradePrograms } from './programs.ts';
-import { among, builtWith, onAll, planOf } from './testing/cluster.ts';
+import { planOf } from './testing/cluster.ts';
 import { changesTo, installedVersions } from './versions.ts';
 import { begun, type LastUpgrade, mayBeRunning } from './way-back.ts';
 import { workOf } from './work.ts';
@@ -38,7 +40,7 @@ const stale = ({ core }: Simulation) =>
     .map(keyOf);
 
 function assertOrder(cells: string[], ...steps: string[]) {
-  const seen = among(cells, ...steps).map(cell => cell.split(' ')[0]);
+  const seen = among(cells, ...steps).map(idOf);
   assert.deepEqual(
     seen.filter((step, index) => step !== seen[index - 1]),
     steps,
@@ -72,11 +74,7 @@ test('the dry run lists exactly those steps, and none that destroys or is a dril
     promised,
     up.operator.asked.filter(cell => cell !== 'noted'),
   );
-  const steps = promised.map(cell => up.cluster.core.step(cell.split(' ')[0]!));
-  assert.deepEqual(
-    steps.filter(({ destroys, drill }) => destroys || drill),
-    [],
-  );
+  assertNone(stepsIn(promised), ({ destroys, drill }) => destroys || drill);
 });
 
 test('on the way back, no program is ever newer than the API servers, and an unwell cluster is accepted', async () => {
@@ -96,15 +94,10 @@ test('on the way back, no program is ever newer than the API servers, and an unw
 });
 
 test('a step that this edition has added runs, if the reader has passed its place', async () => {
-  const { manifest } = old.core.book;
   const added = 'dhcp-own-address';
   const ranAfter = async (to: string) => {
-    const cluster = new Simulation(manifest, today);
-    await cluster.run({
-      what: [],
-      to,
-      cells: cluster.core.book.cells().filter(({ step }) => step !== added),
-    });
+    const cells = old.core.book.cells().filter(({ step }) => step !== added);
+    const cluster = await builtWith(today, { to, cells });
     return among(attempt(cluster, today).stage.cells().map(keyOf), added);
   };
   assert.deepEqual(await ranAfter('base-time-start'), onAll(added));
@@ -112,12 +105,11 @@ test('a step that this edition has added runs, if the reader has passed its plac
 });
 
 test('a changed step gets the new step that it needs', async () => {
-  const { manifest } = old.core.book;
-  const steps = manifest.steps
-    .filter(({ id }) => id !== 'scale-blocklist')
-    .map(step => (step.id === 'scale-single' ? { ...step, digest: 'earlier' } : step));
-  const earlier = new Simulation({ ...manifest, steps }, today);
-  await earlier.run({ what: [], to: 'scale-single' });
+  const earlier = await builtWith(
+    today,
+    { to: 'scale-single' },
+    edition(['scale-single'], ['scale-blocklist']),
+  );
   const { stage, operator } = attempt(earlier.under(today, manifest), today);
   assert.equal(await stage.run(), undefined);
   assertOrder(operator.asked, 'scale-blocklist', 'scale-single');
@@ -164,7 +156,7 @@ test('after a blocked drain, the node takes pods again, and the upgrade can go o
 });
 
 test('wherever an upgrade is interrupted, the next one finishes, and drains no node again that is done', async () => {
-  const calls = new Set(promised.map(cell => cell.split(' ')[0]!));
+  const calls = new Set(promised.map(idOf));
   for (const step of ['etcd-mirror', 'node-kubelet', 'upgrade-uncordon', 'node-proxy', 'control-keys']) {
     assert.ok(calls.has(step));
     const first = attempt(old, today);
@@ -181,13 +173,8 @@ test('wherever an upgrade is interrupted, the next one finishes, and drains no n
       onAll('node-kubelet'),
       step,
     );
-    assert.deepEqual(
-      among([...first.operator.asked, ...second.operator.asked], 'upgrade-drain').slice(
-        step === 'node-kubelet' ? 1 : 0,
-      ),
-      onAll('upgrade-drain'),
-      step,
-    );
+    const drained = among([...first.operator.asked, ...second.operator.asked], 'upgrade-drain');
+    assert.deepEqual(drained.slice(step === 'node-kubelet' ? 1 : 0), onAll('upgrade-drain'), step);
     assert.deepEqual(stale(second.cluster), []);
   }
 });
@@ -204,22 +191,19 @@ test('no other series changes a version, or runs a step before it refuses', asyn
 });
 
 test('a first installation takes a new version, because it has nothing that an upgrade could use', async () => {
-  const begun = new Simulation(old.core.book.manifest, older);
-  await begun.run({ what: [], to: 'etcd-start' });
-  const cluster = begun.under(today);
+  const cluster = (await builtWith(older, { to: 'etcd-start' })).under(today);
   await cluster.run({ what: [], to: 'one-machine' });
   assert.deepEqual(among(cluster.ran, 'etcd-programs'), onAll('etcd-programs'));
 });
 
 /** The cells that an upgrade runs on a finished cluster whose edition lacked these steps. */
 async function addedByUpgrade(ids: string[], added: string[] = []) {
-  const manifest = { ...old.core.book.manifest, added };
-  const steps = manifest.steps
-    .filter(({ id }) => !ids.includes(id))
-    .map(step => ({ ...step, needs: step.needs.filter(id => !ids.includes(id)) }));
-  const earlier = new Simulation({ ...manifest, steps }, today);
-  await earlier.run({ what: [], to: 'one-machine' });
-  const { stage, cluster } = attempt(earlier.under(today, manifest), today);
+  const steps = edition([], ids).steps.map(step => ({
+    ...step,
+    needs: step.needs.filter(id => !ids.includes(id)),
+  }));
+  const earlier = await builtWith(today, { to: 'one-machine' }, { ...manifest, steps });
+  const { stage, cluster } = attempt(earlier.under(today, { ...manifest, added }), today);
   assert.equal(await stage.run(), undefined);
   return among(cluster.ran, ...ids);
 }
@@ -232,7 +216,7 @@ test('an upgrade adds new steps on the workstation, with the requirements above 
 });
 
 test('an upgrade adds a new event only if the book lists it', async () => {
-  const { id } = old.core.book.manifest.steps.find(
+  const { id } = manifest.steps.find(
     step =>
       step.chapter === 'one-machine/etcd' && step.kind === 'event' && step.on === 'first' && !step.lesson,
   )!;
@@ -241,16 +225,11 @@ test('an upgrade adds a new event only if the book lists it', async () => {
 });
 
 test('neither a run nor an upgrade repeats a finished lesson whose text has changed', async () => {
-  const { manifest } = old.core.book;
   const taught = manifest.steps.filter(step => step.lesson || (step.example && step.kind === 'event'));
-  const steps = manifest.steps.map(step => (taught.includes(step) ? { ...step, digest: 'newer' } : step));
-  const cluster = old.under(older, { ...manifest, steps });
+  const cluster = old.under(older, edition(taught.map(({ id }) => id)));
   assert.deepEqual(workOf(cluster.core.book, cluster.core.cells(), [], true), []);
   const results = await cluster.run({ what: [] });
-  const repeated = results.filter(
-    ({ step, reason }) => taught.some(({ id }) => id === step) && reason === '',
-  );
-  assert.deepEqual(repeated, []);
+  assertNone(results, ({ step, reason }) => taught.some(({ id }) => id === step) && reason === '');
 });
 
 test("a machine gives the API's address away before its etcd or API server restarts", () => {
@@ -262,7 +241,7 @@ test("a machine gives the API's address away before its etcd or API server resta
 });
 
 test('LVM ignores mapped images before a step stops the OSDs, because an older cluster has such images', () => {
-  const { steps } = old.core.book.manifest;
+  const { steps } = manifest;
   const filters = steps.findIndex(({ text }) => text.includes('global_filter'));
   const stops = steps.findIndex(({ text }) => text.includes('stop ceph-osd'));
   assert.ok(filters >= 0 && filters < stops);

@@ -1,20 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { ONE } from '../../plan/testing/plans.ts';
 import { VERSIONS } from '../../plan/versions.ts';
 import { begun, planWith, versionsBefore } from './way-back.ts';
 
 const kubernetes = { component: 'kubernetes', from: '1.36.8', to: '1.37.1' };
 const etcd = { component: 'etcd', from: '3.6.17', to: '3.7.4' };
 
-const PLAN = `# mine
-name: home
-domain: home.example
-network: { subnet: 10.77.0.0/24, router: 10.77.0.1, workstation: 10.77.0.2 }
-api: { address: 10.77.0.10 }
-machines:
-  - { name: n1, mac: "52:54:00:77:00:11", address: 10.77.0.11, disk: /dev/sda, data: [/dev/sdb],
-      roles: [etcd, control, storage, node] }
-`;
+const PLAN = `# mine\n${ONE}`;
 
 test('an upgrade that continues another one keeps the first versions as its way back', () => {
   const later = [{ ...kubernetes, from: '1.37.1', to: '1.37.3' }];

@@ -10,7 +10,7 @@ import { replace } from '../files.ts';
 export const DAYS_LEFT = 65;
 
 /** Replaces all but the authorities, and returns their files. */
-export function makeExpiring(plan: Plan, pki: string): { file: string }[] {
+export function makeExpiring(plan: Plan, pki: string): string[] {
   const read = (file: string) => readFileSync(join(pki, file), 'utf8');
   return catalogue(plan).flatMap(entry => {
     if (entry.kind !== 'certificate' || entry.authority) return [];
@@ -18,6 +18,6 @@ export function makeExpiring(plan: Plan, pki: string): { file: string }[] {
     const signer = { certificate: read(`${entry.issuer}.crt`), key: read(`${entry.issuer}.key`) };
     const stamp = newStamp({ ...entry, days: 365 }, inDays(DAYS_LEFT - 365));
     replace(join(pki, file), issue(entry, certifiedKey(read(file)), signer, stamp));
-    return [{ file }];
+    return [file];
   });
 }

@@ -1,57 +1,25 @@
-/** For the tests: the lab's plan, a state folder of its own, and verifiers that share no code with us. */
+/** For the tests: state directories with the keys of the lab's plan, and verifiers that share no code with us. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { after } from 'node:test';
 import { withLockSync } from '../../../base/lock.ts';
 import { type StatePaths, statePaths } from '../../../runner/state.ts';
-import type { Plan, PlannedMachine } from '../../plan/plan.ts';
+import { lab } from '../../testing/plan.ts';
+import { catalogue } from '../catalogue.ts';
+import { issue, newStamp, publicHalf } from '../certificate.ts';
+import type { Certificate } from '../entry.ts';
 import { filesBelow } from '../files.ts';
 import { init } from '../init.ts';
-
-export const machine = (number: number, more: Partial<PlannedMachine> = {}): PlannedMachine => ({
-  name: `n${number}`,
-  mac: `52:54:00:00:00:0${number}`,
-  address: `10.77.0.${10 + number}`,
-  roles: ['etcd', 'control', 'storage', 'node'],
-  disk: '/dev/vda',
-  data: ['/dev/vdb'],
-  power: 'lab',
-  ...more,
-});
-
-export const lab = (more: Partial<Plan> = {}): Plan => ({
-  name: 'lab',
-  domain: 'kfs.internal',
-  network: {
-    subnet: '10.77.0.0/24',
-    router: '10.77.0.1',
-    dns: ['10.77.0.1'],
-    time: ['10.77.0.1'],
-    workstation: '10.77.0.2',
-  },
-  pods: '10.244.0.0/16',
-  services: '10.96.0.0/16',
-  api: { name: 'api.kfs.internal', address: '10.77.0.10' },
-  mirror: { port: 8080 },
-  versions: {},
-  ssh: { user: 'core' },
-  machines: [machine(1)],
-  ...more,
-});
-
-/** The same as a file. */
-export const PLAN = `name: lab
-domain: kfs.internal
-network: { subnet: 10.77.0.0/24, router: 10.77.0.1, workstation: 10.77.0.2 }
-api: { address: 10.77.0.10 }
-machines:
-  - { name: n1, mac: '52:54:00:00:00:01', address: 10.77.0.11, roles: [etcd, control, storage, node], disk: /dev/vda, data: [/dev/vdb] }
-`;
+import { newKey } from '../keys.ts';
 
 const folders: string[] = [];
+after(() => {
+  for (const folder of folders) rmSync(folder, { recursive: true, force: true });
+});
 
-/** An empty state folder that `cleanUp` removes. */
+/** An empty state folder that is deleted after the file's tests. */
 export function emptyState(): StatePaths {
   const folder = mkdtempSync(join(tmpdir(), 'kfs-pki-'));
   folders.push(folder);
@@ -83,10 +51,25 @@ export function fullState(): StatePaths {
   return copy;
 }
 
-export const cleanUp = (): void => {
-  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true });
-  made = undefined;
-};
+/** A certificate that the program would never make, signed with the key of an authority. Returns its file. */
+export function forged(pki: string, name: string, change: Partial<Certificate> & { issuer: string }): string {
+  const read = (ending: string) => readFileSync(join(pki, `${change.issuer}.${ending}`), 'utf8');
+  const [entry, key, signer] = [
+    { ...LEAVES[0]!, ...change },
+    newKey(2048),
+    { certificate: read('crt'), key: read('key') },
+  ];
+  const stamp = newStamp(entry, new Date(), signer.certificate);
+  writeFileSync(join(pki, `${name}.crt`), issue(entry, publicHalf(key), signer, stamp));
+  writeFileSync(join(pki, `${name}.key`), key);
+  return join(pki, `${name}.crt`);
+}
+
+export const CERTIFICATES = catalogue(lab()).filter(entry => entry.kind === 'certificate');
+export const LEAVES = CERTIFICATES.filter(({ authority }) => !authority);
+export const AUTHORITIES = ['etcd/ca', 'kubernetes/ca', 'front-proxy/ca', 'services/ca'];
+
+export const refused = (message: RegExp) => ({ code: 'pki-refused', message, next: /./ });
 
 /** Path to everything that a change would show in: contents, mode, time of change. */
 export const picture = (folder: string): Record<string, string> =>
@@ -102,6 +85,3 @@ export function openssl(...args: string[]): { ok: boolean; output: string } {
   const { status, stdout, stderr } = spawnSync('openssl', args, { encoding: 'utf8', input: '' });
   return { ok: status === 0, output: stdout + stderr };
 }
-
-export const text = (file: string): string =>
-  execFileSync('openssl', ['x509', '-in', file, '-noout', '-text'], { encoding: 'utf8' });

@@ -46,6 +46,7 @@ export class Cells {
   readonly #stale = new CellMap<string | null>();
   readonly #invalidated = new CellMap<string | null>();
   readonly #rebuilds = new CellMap<number[]>();
+  readonly #barred = new Map<Step, string | undefined>();
 
   constructor(sources: Sources) {
     this.#sources = sources;
@@ -81,6 +82,11 @@ export class Cells {
 
   /** Why the step doesn't run even if it's named. */
   barred(step: Step): string | undefined {
+    if (!this.#barred.has(step)) this.#barred.set(step, this.#whyBarred(step));
+    return this.#barred.get(step);
+  }
+
+  #whyBarred(step: Step): string | undefined {
     const { book } = this.#sources;
     if (book.skips(step)) return ONLY_IN_LAB;
     if (step.example) return this.#whyNoExamples();

@@ -1,5 +1,5 @@
 /** The readings of a cluster that is complete and well, for tests to spoil. */
-import { lab, machine } from '../../../pki/testing/lab.ts';
+import { lab, machine } from '../../../testing/plan.ts';
 import { parseKubernetes } from '../kubernetes.ts';
 import { parsePulse } from '../pulse.ts';
 import type { MachineSeen, Seen } from '../seen.ts';

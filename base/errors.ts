@@ -61,6 +61,10 @@ export class KfsError extends Error {
   }
 }
 
+/** For a name that is none of those that there are. */
+export const notAmong = (what: string, names: readonly string[]): KfsError =>
+  new KfsError('usage', what, { next: `name one of these: ${names.join(', ')}` });
+
 /** `content/docs/x.mdx:12:1`, as editors and terminals make it clickable. */
 export const formatPlace = (place: Place): string => `${place.file}:${place.line}:${place.column}`;
 

@@ -1,7 +1,8 @@
-/** Reads JSON files against a schema, so that a damaged file is named instead of causing a fault somewhere else. */
+/** Writes JSON files, and reads them against a schema, so that a damaged file is named instead of causing a fault somewhere else. */
 import { readFileSync } from 'node:fs';
 import type { ZodType } from 'zod';
 import { KfsError } from './errors.ts';
+import { replaceFile } from './replace-file.ts';
 
 /** Returns undefined if the file doesn't exist. `next` tells the reader what to do about a damaged one. */
 export function readJson<T>(file: string, schema: ZodType<T>, next: string): T | undefined {
@@ -20,6 +21,10 @@ export function readJson<T>(file: string, schema: ZodType<T>, next: string): T |
   const { path, message } = error.issues[0]!;
   throw damaged(path.length > 0 ? `${path.join('.')}: ${message}` : message, error);
 }
+
+/** The file, and any directory that it needs, are private. */
+export const replaceJson = (file: string, value: unknown): void =>
+  replaceFile(file, JSON.stringify(value), 0o600);
 
 /** For a file that can be made again, such as one in a cache: a damaged one counts as missing. */
 export function readJsonIfIntact<T>(file: string, schema: ZodType<T>): T | undefined {

@@ -11,7 +11,7 @@ import { DatabaseSync } from 'node:sqlite';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { KfsError } from './errors.ts';
 
-export interface Lock {
+export interface Lock extends Disposable {
   release(): void;
 }
 
@@ -31,7 +31,8 @@ export function tryLock(file: string): Lock | undefined {
     // With the journal in memory, no second file appears, and the lock needs no space on the disk.
     opened.exec('PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE');
     held.add(opened);
-    return { release: () => void (held.delete(opened) && opened.close()) };
+    const release = () => void (held.delete(opened) && opened.close());
+    return { release, [Symbol.dispose]: release };
   } catch (cause) {
     database?.close();
     const { errcode = 0, message } = cause as { errcode?: number; message: string };
@@ -54,11 +55,8 @@ export async function withLock<T>(
   const nextPause = pauses(file, waitMs);
   let lock = tryLock(file);
   for (; !lock; lock = tryLock(file)) await sleep(nextPause(), undefined, signal && { signal });
-  try {
-    return await work();
-  } finally {
-    lock.release();
-  }
+  using _held = lock;
+  return await work();
 }
 
 /** Blocks the thread while it waits, so a `withLock` of the same process can't finish meanwhile. */
@@ -67,11 +65,8 @@ export function withLockSync<T>(file: string, work: () => T, waitMs = WAIT_MS): 
   let lock = tryLock(file);
   for (; !lock; lock = tryLock(file))
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, nextPause());
-  try {
-    return work();
-  } finally {
-    lock.release();
-  }
+  using _held = lock;
+  return work();
 }
 
 /** Milliseconds until the next attempt. They are random, so that two who wait don't keep colliding. */

@@ -1,8 +1,9 @@
 /** Puts the global options and the commands together. */
-import { Command, Help, InvalidArgumentError } from 'commander';
+import { Command, Help } from 'commander';
 import manifest from '../package.json' with { type: 'json' };
 import { DEFAULT_STATE } from '../runner/state.ts';
 import { COMMANDS } from './commands.ts';
+import { notEmpty } from './values.ts';
 
 /** These work whatever the state directory contains. */
 const WITHOUT_STATE = ['lint', 'build', 'program', 'test', 'bench', 'complete'];
@@ -58,12 +59,6 @@ function withCommandsFirst(cli: Command, help: Help): string {
   const sections = Help.prototype.formatHelp.call(help, cli, help).trimEnd().split('\n\n');
   const options = sections.splice(2, 1);
   return `${[...sections, ...options].join('\n\n')}\n`;
-}
-
-/** An unset shell variable would otherwise make the current directory the place for the keys. */
-function notEmpty(path: string): string {
-  if (path === '') throw new InvalidArgumentError('Name a directory.');
-  return path;
 }
 
 /** Makes commander throw instead of exiting with 1 for usage errors, in every subcommand. */

@@ -51,7 +51,7 @@ export async function operate<T>(
   loadPlan(context.paths.plan);
   if (dryRun) return work(await readOnlyOperator(context));
   const writeRecord = record === undefined ? undefined : reportFile(record);
-  const runner = await openOrAttach(context);
+  await using runner = await openOrAttach(context);
   const recorder = writeRecord && buildRecord(runner);
   if (recorder) runner.subscribe(recorder.event);
   let after = '';
@@ -73,7 +73,6 @@ export async function operate<T>(
     });
   } finally {
     writeRecord?.(`${JSON.stringify(recorder?.end(), null, 1)}\n`);
-    await runner.close();
   }
 }
 
@@ -176,11 +175,6 @@ export async function runCommand(
     assertFinished(obstacle, what, isBehind ? { [obstacle.cell!.step]: UPGRADE_FIRST } : advice);
     progress.finish();
     verify?.();
-    printLine(context, { procedure: name, done: true, ...(skipped.length > 0 && { skipped }) }, done);
+    printResult(context, { procedure: name, done: true, ...(skipped.length > 0 && { skipped }) }, done);
   });
-}
-
-/** With `--json`, the result is one more line after the events of the steps. */
-export function printLine({ json }: Globals, value: object, text: string): void {
-  process.stdout.write(`${json ? JSON.stringify(value) : text}\n`);
 }

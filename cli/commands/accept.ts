@@ -8,6 +8,7 @@ import type { Runner } from '../../runner/run/runner.ts';
 import { globals, teller } from '../context.ts';
 import { assertMachines, sortWords } from '../machine-words.ts';
 import { openOrAttach } from '../open-book.ts';
+import { printResult } from '../terminal/result.ts';
 import { select } from './status.ts';
 
 const HELP = `
@@ -31,25 +32,21 @@ export function register(cli: Command): void {
     .addHelpText('after', HELP)
     .action(async (words: string[], flags: { on?: string[] }, command: Command) => {
       const at = globals(command);
-      const runner = await openOrAttach(at);
-      try {
-        const known = { manifest: runner.manifest(), plan: runner.plan() };
-        const { what, on } = sortWords(known, { what: words, on: flags.on });
-        assertNamed(what);
-        assertKnown(known.manifest, what);
-        assertMachines(known, on ?? []);
-        const named = select(runner.manifest(), runner.cells(), what);
-        const asked = named.filter(({ subject }) => on === undefined || on.includes(subject));
-        const accepted: CellRef[] = [];
-        for (const { step, subject } of asked)
-          if (await acceptStale(runner, { step, subject }, teller(at))) accepted.push({ step, subject });
-        if (at.json) process.stdout.write(`${JSON.stringify({ accepted })}\n`);
-        if (accepted.length === 0)
-          process.stderr.write('none of these steps is stale, so there is nothing to accept\n');
-        process.exitCode = accepted.length > 0 ? 0 : 1;
-      } finally {
-        await runner.close();
-      }
+      await using runner = await openOrAttach(at);
+      const known = { manifest: runner.manifest(), plan: runner.plan() };
+      const { what, on } = sortWords(known, { what: words, on: flags.on });
+      assertNamed(what);
+      assertKnown(known.manifest, what);
+      assertMachines(known, on ?? []);
+      const named = select(runner.manifest(), runner.cells(), what);
+      const asked = named.filter(({ subject }) => on === undefined || on.includes(subject));
+      const accepted: CellRef[] = [];
+      for (const { step, subject } of asked)
+        if (await acceptStale(runner, { step, subject }, teller(at))) accepted.push({ step, subject });
+      printResult(at, { accepted });
+      if (accepted.length === 0)
+        process.stderr.write('none of these steps is stale, so there is nothing to accept\n');
+      process.exitCode = accepted.length > 0 ? 0 : 1;
     });
 }
 

@@ -12,8 +12,9 @@ import { openOrAttach } from '../../cluster/operate/open.ts';
 import { findTrash, requireTrash } from '../../cluster/operate/undo/trash.ts';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { type Globals, globals, teller } from '../context.ts';
-import { assertFinished, printLine } from '../procedure.ts';
+import { assertFinished } from '../procedure.ts';
 import { interruptible } from '../terminal/interruptible.ts';
+import { printResult } from '../terminal/result.ts';
 import { showSeries } from '../terminal/series.ts';
 import { namespaceName } from './restore/undo-session.ts';
 
@@ -105,7 +106,7 @@ async function add(name: string, flags: Partial<Wanted>, context: Globals): Prom
       ? `${folder} has other manifests already. They stay as they are, without your options.`
       : `Its manifests are in ${folder}.`;
     const text = `\n${name} has its namespace, and the site ${url}.`;
-    printLine(
+    printResult(
       context,
       { name, url, ...(image && { folder, kept, deploy }) },
       image ? `${text}\n${files} To deploy them:\n\n${deploy}` : text,
@@ -133,7 +134,7 @@ const remove = (name: string, yes: boolean, context: Globals): Promise<void> =>
     if (!yes) await confirm(name, context);
     assertFinished(await run(), `removing ${name}`);
     const undo = `kfs app add ${name} && kfs restore namespace ${name}`;
-    printLine(context, { name, sites, claims }, `\nremoved ${name}. To bring it back: ${undo}`);
+    printResult(context, { name, sites, claims }, `\nremoved ${name}. To bring it back: ${undo}`);
   });
 
 async function confirm(name: string, { json }: Globals): Promise<void> {

@@ -13,7 +13,7 @@ import {
 import { type Command as Program, restic } from '../../cluster/operate/backup/programs.ts';
 import { printResult } from '../terminal/result.ts';
 import { table } from '../terminal/table.ts';
-import { DRY_RUN, FROM, nameOf, openSession, timeOf, warnIfIncomplete } from './backup/session.ts';
+import { DRY_RUN, FROM, nameOf, openSession, utc, warnIfIncomplete } from './backup/session.ts';
 
 const HELP = `
 These commands use the scripts that the chapter Backups installs. For the
@@ -67,15 +67,13 @@ async function check(flags: { all?: boolean; dryRun?: boolean }, command: Comman
   const option = flags.all ? '--read-data' : '--read-data-subset=5%';
   // The machines of earlier editions lack the program that remembers damage.
   const remembers = flags.dryRun || (await openSession(command).programs.has('kfs-backup-check'));
-  await run(
-    command,
-    flags,
-    remembers ? ['backup-machine', 'kfs-backup-check', option] : restic('check', '--no-lock', option),
-    {
-      what: 'the repository failed its check',
-      next: 'delete nothing on the target, and see "A damaged repository" on the page "When a backup fails"',
-    },
-  );
+  const program: Program = remembers
+    ? ['backup-machine', 'kfs-backup-check', option]
+    : restic('check', '--no-lock', option);
+  await run(command, flags, program, {
+    what: 'the repository failed its check',
+    next: 'delete nothing on the target, and see "A damaged repository" on the page "When a backup fails"',
+  });
 }
 
 async function list(command: Command): Promise<void> {
@@ -83,7 +81,7 @@ async function list(command: Command): Promise<void> {
   const backups = await listBackups(programs);
   const rows = backups.map(one => [
     one.id,
-    timeOf(one),
+    utc(one.time),
     formatSize(one.bytes),
     formatSize(one.added),
     one.complete === null ? 'unknown' : one.complete ? 'yes' : 'NO',

@@ -2,7 +2,7 @@
 
 import { globSync } from 'node:fs';
 import type { Command } from 'commander';
-import { KfsError } from '../../base/errors.ts';
+import { notAmong } from '../../base/errors.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { globals, paint } from '../context.ts';
 import { EXIT } from '../exit.ts';
@@ -31,9 +31,6 @@ export function register(cli: Command): void {
 function benchmarks(names: string[]): string[] {
   const benches = globSync('{lab,e2e}/**/*.bench.ts', { cwd: CHECKOUT }).sort();
   const unknown = names.find(name => !benches.some(file => file.includes(name)));
-  if (unknown !== undefined)
-    throw new KfsError('usage', `there is no benchmark ${unknown}`, {
-      next: `name one of these: ${benches.join(', ')}`,
-    });
+  if (unknown !== undefined) throw notAmong(`there is no benchmark ${unknown}`, benches);
   return names.length === 0 ? benches : benches.filter(file => names.some(name => file.includes(name)));
 }

@@ -2,10 +2,11 @@
 import { join } from 'node:path';
 import { type Complete, RootCommand } from '@bomb.sh/tab';
 import type { Command } from 'commander';
-import { KfsError } from '../../base/errors.ts';
+import { notAmong } from '../../base/errors.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { BOOK_FOLDER } from '../../runner/state.ts';
 import { type Globals, globals } from '../context.ts';
+import { printResult } from '../terminal/result.ts';
 import { completionScript } from './complete/script.ts';
 import { commandTree, machinesIn, namesIn, type Offer } from './complete/words.ts';
 
@@ -22,17 +23,11 @@ export function register(cli: Command): void {
         cli.parseOptions(asked.args); // They may name another book or state directory.
         return (await completionFor(globals(asked))).parse(asked.args);
       }
-      if (shell === undefined || !SHELLS.includes(shell))
-        throw new KfsError(
-          'usage',
-          shell === undefined
-            ? 'the command needs the name of a shell'
-            : `there is no completion for ${shell}`,
-          { next: `name one of these: ${SHELLS.join(', ')}` },
-        );
+      if (shell === undefined) throw notAmong('the command needs the name of a shell', SHELLS);
+      if (!SHELLS.includes(shell)) throw notAmong(`there is no completion for ${shell}`, SHELLS);
       // The script calls the program by its path, because `./kfs` isn't on PATH. The path must outlive this version.
       const script = completionScript(shellWord(join(BOOK_FOLDER, 'kfs')), shell);
-      process.stdout.write(`${globals(asked).json ? JSON.stringify({ shell, script }) : script}\n`);
+      printResult(globals(asked), { shell, script }, script);
     });
 }
 

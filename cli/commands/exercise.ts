@@ -12,7 +12,6 @@ import { exerciseWords } from '../../runner/progress.ts';
 import { readCells } from '../../runner/run/cells/read-cells.ts';
 import { type Globals, globals } from '../context.ts';
 import { EXIT } from '../exit.ts';
-import { printLine } from '../procedure.ts';
 import { printResult } from '../terminal/result.ts';
 import { exitCodeOfRound, showSeries } from '../terminal/series.ts';
 import { table } from '../terminal/table.ts';
@@ -76,13 +75,8 @@ async function list(context: Globals): Promise<void> {
     state: cells.find(({ step }) => step === fault)?.exercise ?? 'untried',
   }));
   const rows = table(exercises.map(({ name, state, title }) => [name, state, title]));
-  printResult(
-    context,
-    { exercises },
-    [rows, exerciseWords(cells), 'To begin one in the lab: kfs exercise break NAME']
-      .filter(Boolean)
-      .join('\n'),
-  );
+  const lines = [rows, exerciseWords(cells), 'To begin one in the lab: kfs exercise break NAME'];
+  printResult(context, { exercises }, lines.filter(Boolean));
 }
 
 /** `closing` gets the output of the check, if that has passed. */
@@ -96,22 +90,18 @@ async function run(
     throw new KfsError('plan-missing', 'exercises run in the lab, and there is no lab yet', {
       next: "start it with `kfs lab up`, then run the exercise's chapter with `kfs run`",
     });
-  const runner = await openOrAttach(context);
+  await using runner = await openOrAttach(context);
   let output = '';
   runner.subscribe(event => {
     if (event.type === 'run.checked') output = event.output.trim();
   });
-  try {
-    const round = await showSeries(runner, { what: [step] }, { mode }, { part: { after: '' } }, context);
-    if (round.results.length === 0 && !round.stopped) {
-      const { reason } = runner.cells().find(cell => cell.step === step)!;
-      throw new KfsError('refused', `this exercise can't run: ${reason}`, {
-        next: 'choose another: kfs exercise',
-      });
-    }
-    process.exitCode = exitCodeOfRound(round);
-    if (process.exitCode === EXIT.ok) printLine(context, { text: closing(output) }, `\n${closing(output)}`);
-  } finally {
-    await runner.close();
+  const round = await showSeries(runner, { what: [step] }, { mode }, { part: { after: '' } }, context);
+  if (round.results.length === 0 && !round.stopped) {
+    const { reason } = runner.cells().find(cell => cell.step === step)!;
+    throw new KfsError('refused', `this exercise can't run: ${reason}`, {
+      next: 'choose another: kfs exercise',
+    });
   }
+  process.exitCode = exitCodeOfRound(round);
+  if (process.exitCode === EXIT.ok) printResult(context, { text: closing(output) }, `\n${closing(output)}`);
 }

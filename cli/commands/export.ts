@@ -2,7 +2,7 @@
 
 import { join, relative, resolve } from 'node:path';
 import type { Command } from 'commander';
-import { KfsError } from '../../base/errors.ts';
+import { notAmong } from '../../base/errors.ts';
 import { renderEnv } from '../../cluster/plan/environment.ts';
 import type { Chapter, Manifest, Step } from '../../runner/book/manifest.ts';
 import { ofLab } from '../../runner/plan.ts';
@@ -11,6 +11,7 @@ import { type Exported, writeScripts } from '../../runner/publish/export/write.t
 import { subjectsOfStep } from '../../runner/run/cells/subjects.ts';
 import { type Globals, globals } from '../context.ts';
 import { rulesOf } from '../open-book.ts';
+import { printResult } from '../terminal/result.ts';
 
 const HELP = `
 Each script needs no other file. It contains the chapter's steps for one
@@ -73,30 +74,21 @@ function chaptersOf(manifest: Manifest, wanted: string | undefined): Chapter[] {
   const isWanted = (one: Chapter): boolean => one.slug === slug || one.slug.split('/').at(-1) === slug;
   const found = manifest.chapters.find(isWanted) ?? pagesOf(manifest).find(isWanted);
   if (found) return [found];
-  const next = `name one of these: ${manifest.chapters.map(one => one.slug).join(', ')}`;
-  throw new KfsError('usage', `the book has no chapter ${wanted}`, { next });
+  const slugs = manifest.chapters.map(one => one.slug);
+  throw notAmong(`the book has no chapter ${wanted}`, slugs);
 }
 
 function report({ files, renamed, outdated }: Exported, hasPlan: boolean, json: boolean): void {
-  if (json) {
-    process.stdout.write(`${JSON.stringify({ files, renamed, outdated })}\n`);
-    return;
-  }
-  for (const file of files) process.stdout.write(`${relative(process.cwd(), file)}\n`);
-  for (const { to } of renamed)
-    process.stderr.write(
-      `kfs export: renamed a script that the plan no longer needs to ${relative('.', to)}\n`,
-    );
-  if (outdated.length > 0) {
-    process.stderr.write(
-      'kfs export: these scripts are outdated, so export their chapters again or delete them:\n',
-    );
-    for (const file of outdated) process.stderr.write(`  ${relative('.', file)}\n`);
-  }
-  if (files.length === 0)
-    process.stderr.write('kfs export: this chapter has no step for any machine of the plan\n');
+  const tell = (line: string) => process.stderr.write(`kfs export: ${line}\n`);
+  const short = (file: string) => relative('.', file);
+  printResult({ json }, { files, renamed, outdated }, files.map(short));
+  if (json) return;
+  for (const { to } of renamed) tell(`renamed a script that the plan no longer needs to ${short(to)}`);
+  const list = outdated.map(file => `\n  ${short(file)}`).join('');
+  if (list) tell(`these scripts are outdated, so export their chapters again or delete them:${list}`);
+  if (files.length === 0) tell('this chapter has no step for any machine of the plan');
   if (!hasPlan)
-    process.stderr.write(
-      'kfs export: there is no plan, so only the steps for the workstation were exported (create a plan: kfs plan init)\n',
+    tell(
+      'there is no plan, so only the steps for the workstation were exported (create a plan: kfs plan init)',
     );
 }

@@ -27,12 +27,12 @@ export function register(cli: Command): void {
     .description("build the image if it isn't built yet, and put it into the mirror")
     .option('--fresh', "use Debian's current packages instead of those in the cache")
     .action(async ({ fresh }: { fresh?: boolean }, command: Command) => {
-      const { paths, json } = globals(command);
+      const context = globals(command);
       const report = progressLine();
       await interruptible(async signal => {
-        const folder = await ensureImage({ report, signal, fresh, forLab: isForLab(globals(command)) });
-        await placeImage(folder, paths.mirror, { report, signal });
-        print(await describe(folder), json);
+        const folder = await ensureImage({ report, signal, fresh, forLab: isForLab(context) });
+        await placeImage(folder, context.paths.mirror, { report, signal });
+        await show(context, folder);
       });
     });
   image
@@ -40,19 +40,10 @@ export function register(cli: Command): void {
     .description("show the image's directory, size, and digest")
     .option('--check', "exit with code 1 if the image isn't built")
     .action(async ({ check }: { check?: boolean }, command: Command) => {
-      if (hasImage(isForLab(globals(command))))
-        return print(await describe(imageFolder()), globals(command).json);
+      if (hasImage(isForLab(globals(command)))) return show(globals(command), imageFolder());
       printResult(globals(command), { built: false }, "the image isn't built yet: kfs image build");
       if (check) process.exitCode = 1;
     });
-  registerConfig(image);
-  registerStick(image);
-  registerReportStick(image);
-}
-
-const isForLab = (context: Globals): boolean => ofLab(planOnDisk(context) ?? null);
-
-function registerConfig(image: Command): void {
   image
     .command('config <yaml> <ign>')
     .description('convert a config from YAML to JSON, the format that Ignition reads')
@@ -70,18 +61,6 @@ function registerConfig(image: Command): void {
         next: "correct the YAML from which the config was created (Ignition ignores words that it doesn't know)",
       });
     });
-}
-
-function machinesOf({ paths }: Globals, configs: string): StickMachine[] {
-  const plan = loadPlan(paths.plan);
-  return plan.machines.map(machine => ({
-    ...jobOf(plan, machine),
-    mac: machine.mac,
-    config: join(configs, `${machine.name}.ign`),
-  }));
-}
-
-function registerStick(image: Command): void {
   image
     .command('usb')
     .description("create an image file of the USB stick that installs the plan's machines")
@@ -113,9 +92,6 @@ function registerStick(image: Command): void {
         next: 'create the stick again: kfs image usb',
       });
     });
-}
-
-function registerReportStick(image: Command): void {
   image
     .command('report')
     .description('create an image file of the USB stick that writes a hardware report (needs no plan)')
@@ -133,32 +109,28 @@ function registerReportStick(image: Command): void {
     });
 }
 
-interface Described {
-  folder: string;
-  digest: string;
-  /** Bytes. */
-  size: number;
-  compressed: number;
-  packages: number;
+const isForLab = (context: Globals): boolean => ofLab(planOnDisk(context) ?? null);
+
+function machinesOf({ paths }: Globals, configs: string): StickMachine[] {
+  const plan = loadPlan(paths.plan);
+  return plan.machines.map(machine => ({
+    ...jobOf(plan, machine),
+    mac: machine.mac,
+    config: join(configs, `${machine.name}.ign`),
+  }));
 }
 
-async function describe(folder: string): Promise<Described> {
+/** The sizes are in bytes. */
+async function show(context: Globals, folder: string): Promise<void> {
   const text = (name: string) => readFile(join(folder, name), 'utf8');
-  return {
-    folder,
-    digest: await imageDigest(folder),
-    size: Number(await text('os.raw.size')),
-    compressed: (await stat(join(folder, 'os.raw.zst'))).size,
-    packages: (await text('packages.txt')).trim().split('\n').length,
-  };
-}
-
-function print(image: Described, json: boolean): void {
-  const lines = [
-    `folder    ${image.folder}`,
-    `sha256    ${image.digest}`,
-    `size      ${formatSize(image.compressed)} compressed, ${formatSize(image.size)} on the disk`,
-    `packages  ${image.packages}, listed in packages.txt`,
-  ];
-  printResult({ json }, { built: true, ...image }, lines.join('\n'));
+  const digest = await imageDigest(folder);
+  const size = Number(await text('os.raw.size'));
+  const compressed = (await stat(join(folder, 'os.raw.zst'))).size;
+  const packages = (await text('packages.txt')).trim().split('\n').length;
+  printResult(context, { built: true, folder, digest, size, compressed, packages }, [
+    `folder    ${folder}`,
+    `sha256    ${digest}`,
+    `size      ${formatSize(compressed)} compressed, ${formatSize(size)} on the disk`,
+    `packages  ${packages}, listed in packages.txt`,
+  ]);
 }

@@ -3,10 +3,7 @@
 import type { Command } from 'commander';
 import { probe } from '../../lab/probe.ts';
 import { globals } from '../context.ts';
-import { registerAcme } from './lab/acme.ts';
-import { registerApplications } from './lab/applications.ts';
 import { registerBack } from './lab/back.ts';
-import { registerGitops } from './lab/gitops.ts';
 import { registerLifecycle } from './lab/lifecycle.ts';
 import { registerMachines } from './lab/machines.ts';
 import { printProbe } from './lab/print.ts';
@@ -19,9 +16,6 @@ export function register(cli: Command): void {
   registerMachines(lab);
   registerSaves(lab);
   registerServers(lab);
-  registerApplications(lab);
-  registerGitops(lab);
-  registerAcme(lab);
   lab
     .command('probe')
     .description("show what this host allows, what it doesn't, and what you can do about it")

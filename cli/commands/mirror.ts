@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
 import { onInterrupt } from '../../base/interrupt.ts';
 import { formatSize } from '../../base/words.ts';
-import { planOrNull } from '../../cluster/operate/open.ts';
+import { loadPlanIfAny } from '../../cluster/plan/load.ts';
 import { servedFrom } from '../../cluster/plan/served.ts';
 import { loadComponents } from '../../software/component.ts';
 import { imagesWithFormer } from '../../software/former.ts';
@@ -16,6 +16,7 @@ import { type Globals, globals } from '../context.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { progressLine } from '../terminal/progress.ts';
 import { printResult } from '../terminal/result.ts';
+import { notEmpty, portNumber } from '../values.ts';
 
 export function register(cli: Command): void {
   const mirror = cli.command('mirror');
@@ -25,8 +26,9 @@ export function register(cli: Command): void {
     .option(
       '--address <address>',
       "address to listen on (default: the workstation's in the plan, or 127.0.0.1)",
+      notEmpty,
     )
-    .option('--port <port>', 'port to listen on (default: the port in the plan, or 8080)')
+    .option('--port <port>', 'port to listen on (default: the port in the plan, or 8080)', portNumber)
     .action((flags: ServeFlags, command: Command) => serve(flags, globals(command)));
   mirror
     .command('verify')
@@ -52,20 +54,13 @@ export function register(cli: Command): void {
 
 interface ServeFlags {
   address?: string;
-  port?: string;
+  port?: number;
 }
 
 async function serve(flags: ServeFlags, context: Globals): Promise<void> {
-  const plan = flags.port === undefined || flags.address === undefined ? planOrNull(context) : null;
-  const port = Number(flags.port ?? plan?.mirror.port ?? 8080);
-  if (flags.port?.trim() === '' || !Number.isInteger(port) || port < 0 || port > 65535) {
-    throw new KfsError('usage', `${flags.port} isn't a valid port`, {
-      next: 'use a number up to 65535, or 0 for any free port',
-    });
-  }
-  // Node would take an empty address to mean all addresses.
-  if (flags.address === '')
-    throw new KfsError('usage', '--address is empty', { next: 'name an address of this computer' });
+  const plan =
+    flags.port === undefined || flags.address === undefined ? loadPlanIfAny(context.paths.plan) : null;
+  const port = flags.port ?? plan?.mirror.port ?? 8080;
   const address = flags.address ?? (plan ? servedFrom(plan) : '127.0.0.1');
   const server = await serveMirror(context.paths.mirror, address, port);
   const interrupted = new Promise(done => onInterrupt(done));
@@ -77,8 +72,7 @@ async function serve(flags: ServeFlags, context: Globals): Promise<void> {
 async function verify({ paths, json }: Globals): Promise<void> {
   const wrong = await verifyMirror(paths.mirror);
   const lines = wrong.map(({ file, why }) => `${file} ${why}`);
-  if (json) process.stdout.write(`${JSON.stringify({ wrong: lines })}\n`);
-  else for (const line of lines) process.stdout.write(`${line}\n`);
+  printResult({ json }, { wrong: lines }, lines.join('\n') || 'all files in the mirror match their digests');
   if (wrong.length > 0) {
     const what =
       wrong.length === 1
@@ -90,14 +84,12 @@ async function verify({ paths, json }: Globals): Promise<void> {
       next: curesFor(files, components, imagesWithFormer(components)),
     });
   }
-  if (!json) process.stdout.write('all files in the mirror match their digests\n');
 }
 
 async function list({ paths, json }: Globals): Promise<void> {
   const rows = await listMirror(paths.mirror);
-  if (json) return void process.stdout.write(`${JSON.stringify(rows, null, 2)}\n`);
-  for (const { path, files, bytes } of rows)
-    process.stdout.write(`${path.padEnd(44)} ${formatSize(bytes).padStart(10)}  ${files.join(' ')}\n`);
+  const line = (name: string, bytes: number) => `${name.padEnd(44)} ${formatSize(bytes).padStart(10)}`;
   const total = rows.reduce((sum, row) => sum + row.bytes, 0);
-  process.stdout.write(`${'total'.padEnd(44)} ${formatSize(total).padStart(10)}\n`);
+  const lines = rows.map(({ path, files, bytes }) => `${line(path, bytes)}  ${files.join(' ')}`);
+  printResult({ json }, rows, [...lines, line('total', total)], 2);
 }

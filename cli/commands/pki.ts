@@ -2,13 +2,14 @@
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Command } from 'commander';
-import { KfsError } from '../../base/errors.ts';
-import { PARTS, type Part } from '../../cluster/pki/entry.ts';
-import type { Change, Options } from '../../cluster/pki/init.ts';
+import { notAmong } from '../../base/errors.ts';
+import { PARTS } from '../../cluster/pki/entry.ts';
 import type { CertificateSummary } from '../../cluster/pki/summary.ts';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { assertHere, handedOverSince } from '../../runner/journal/handover.ts';
 import { globals, paint } from '../context.ts';
+import { printResult } from '../terminal/result.ts';
+import { table } from '../terminal/table.ts';
 import { askPassphrase } from './pki/passphrase.ts';
 
 const PARTS_HELP = `
@@ -29,12 +30,6 @@ A running cluster still uses the old certificates. To replace them:
 
 export function register(cli: Command): void {
   const pki = cli.command('pki');
-  registerMaking(pki);
-  registerShowing(pki);
-  registerSaving(pki);
-}
-
-function registerMaking(pki: Command): void {
   const making = (name: string, description: string, due: boolean) =>
     pki
       .command(name)
@@ -53,45 +48,6 @@ function registerMaking(pki: Command): void {
     'like init, and also replace certificates that have less than a third of their lifetime left (the keys stay)',
     true,
   ).option('--all', 'also replace the other certificates, except those of certificate authorities');
-}
-
-interface MakeFlags {
-  machine?: string;
-  all?: boolean;
-}
-
-async function make(command: Command, parts: string[], flags: MakeFlags, due: boolean): Promise<void> {
-  const { paths, json } = globals(command);
-  assertHere(paths.journal);
-  const plan = loadPlan(paths.plan);
-  const options: Options = { due, all: flags.all ?? false };
-  if (parts.length > 0) options.parts = parts.map(knownPart);
-  if (flags.machine !== undefined)
-    options.machine = known(
-      flags.machine,
-      plan.machines.map(({ name }) => name),
-    );
-  const { init } = await import('../../cluster/pki/init.ts');
-  const changes = init(plan, paths, options);
-  print(json, changes, toldChanges(changes));
-  if (due && !json && changes.length > 0) process.stdout.write(AFTER_RENEWAL);
-}
-
-const knownPart = (name: string): Part => known(name, [...PARTS]) as Part;
-
-function known(name: string, names: string[]): string {
-  if (names.includes(name)) return name;
-  throw new KfsError('usage', `\`${name}\` doesn't exist`, {
-    next: `name one of these: ${names.join(', ')}`,
-  });
-}
-
-function toldChanges(changes: Change[]): string {
-  if (changes.length === 0) return 'nothing to do: all files exist and match the plan\n';
-  return changes.map(({ file, why }) => `${file}  ${paint('dim', why)}\n`).join('');
-}
-
-function registerShowing(pki: Command): void {
   pki
     .command('show')
     .description('list all certificates with their owner, purpose, and remaining days')
@@ -103,33 +59,9 @@ function registerShowing(pki: Command): void {
       const { paths, json } = globals(command);
       const { inventory } = await import('../../cluster/pki/inventory.ts');
       const certificates = inventory(paths.pki);
-      print(json, certificates, toldCertificates(certificates));
+      printResult({ json }, certificates, toldCertificates(certificates), 2);
       process.exitCode = certificates.some(({ due }) => due) ? 1 : 0;
     });
-}
-
-function toldCertificates(certificates: CertificateSummary[]): string {
-  if (certificates.length === 0) return 'there are no certificates yet: create them with `kfs pki init`\n';
-  const width = Math.max(...certificates.map(({ file }) => file.length));
-  return certificates
-    .map(certificate => `${certificate.file.padEnd(width)}  ${state(certificate)}\n`)
-    .join('');
-}
-
-function state({ problem, notBefore, daysLeft, due, subject, usages, names }: CertificateSummary): string {
-  if (problem) return paint('red', `can't be read: ${problem}`);
-  if (new Date(notBefore) > new Date())
-    return paint('red', `isn't valid before ${notBefore}: check the clock, then run \`kfs pki renew\``);
-  const days = `${daysLeft} days`.padStart(10);
-  const about = [subject, usages.join('+') || 'any purpose', names.join(' ')].filter(Boolean).join(' · ');
-  return `${due ? paint(daysLeft < 0 ? 'red' : 'yellow', days) : days}  ${about}`;
-}
-
-interface PassphraseFlags {
-  passphraseFile?: string;
-}
-
-function registerSaving(pki: Command): void {
   const option = ['--passphrase-file <file>', 'file whose first line is the passphrase'] as const;
   pki
     .command('backup')
@@ -152,7 +84,7 @@ function registerSaving(pki: Command): void {
       });
       if (handedOverSince(paths.journal) !== undefined)
         notes.push("It doesn't contain the keys that the cluster has created since kfs install away.");
-      print(json, { file, title, notes }, `${[`${file}  ${title}`, ...notes].join('\n')}\n`);
+      printResult({ json }, { file, title, notes }, [`${file}  ${title}`, ...notes], 2);
     });
   pki
     .command('restore')
@@ -171,14 +103,48 @@ function registerSaving(pki: Command): void {
       const written = await restore(paths, file, flags.only ?? [], ask, line =>
         process.stderr.write(`${line}\n`),
       );
-      print(
-        json,
-        written,
-        `${written.length} files restored below ${relative(process.cwd(), paths.root) || '.'}\n`,
-      );
+      const below = relative(process.cwd(), paths.root) || '.';
+      printResult({ json }, written, `${written.length} files restored below ${below}`, 2);
     });
 }
 
-function print(json: boolean, data: unknown, text: string): void {
-  process.stdout.write(json ? `${JSON.stringify(data, null, 2)}\n` : text);
+interface MakeFlags {
+  machine?: string;
+  all?: boolean;
+}
+
+interface PassphraseFlags {
+  passphraseFile?: string;
+}
+
+async function make(command: Command, named: string[], flags: MakeFlags, due: boolean): Promise<void> {
+  const { paths, json } = globals(command);
+  assertHere(paths.journal);
+  const plan = loadPlan(paths.plan);
+  const parts = named.length > 0 ? named.map(part => known(part, PARTS)) : PARTS;
+  const machines = plan.machines.map(({ name }) => name);
+  if (flags.machine !== undefined) known(flags.machine, machines);
+  const { init } = await import('../../cluster/pki/init.ts');
+  const changes = init(plan, paths, { ...flags, parts, due });
+  const lines = changes.map(({ file, why }) => `${file}  ${paint('dim', why)}`);
+  printResult({ json }, changes, lines.join('\n') || 'nothing to do: all files exist and match the plan', 2);
+  if (due && !json && changes.length > 0) process.stdout.write(AFTER_RENEWAL);
+}
+
+function known<Name extends string>(name: string, names: readonly Name[]): Name {
+  if (names.includes(name as Name)) return name as Name;
+  throw notAmong(`\`${name}\` doesn't exist`, names);
+}
+
+const toldCertificates = (certificates: CertificateSummary[]): string =>
+  table(certificates.map(one => [one.file, state(one)])) ||
+  'there are no certificates yet: create them with `kfs pki init`';
+
+function state({ problem, notBefore, daysLeft, due, subject, usages, names }: CertificateSummary): string {
+  if (problem) return paint('red', `can't be read: ${problem}`);
+  if (new Date(notBefore) > new Date())
+    return paint('red', `isn't valid before ${notBefore}: check the clock, then run \`kfs pki renew\``);
+  const days = `${daysLeft} days`.padStart(10);
+  const about = [subject, usages.join('+') || 'any purpose', names.join(' ')].filter(Boolean).join(' · ');
+  return `${due ? paint(daysLeft < 0 ? 'red' : 'yellow', days) : days}  ${about}`;
 }

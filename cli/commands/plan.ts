@@ -14,7 +14,6 @@ import { planJsonSchema } from '../../cluster/plan/schema.ts';
 import { VARIABLES } from '../../cluster/plan/variables.ts';
 import { planWarnings } from '../../cluster/plan/warnings.ts';
 import { assertOwnPlan } from '../../cluster/state/machines.ts';
-import { BOOK_FOLDER } from '../../runner/state.ts';
 import { globals, paint } from '../context.ts';
 import { table } from '../terminal/table.ts';
 import { registerAdd } from './plan/add.ts';
@@ -143,7 +142,7 @@ function registerEnv(parent: Command): void {
       const { paths, json } = globals(command);
       const on = placeOf(subject, flags.on);
       const plan = subject === 'workstation' ? loadPlanIfAny(paths.plan) : loadPlan(paths.plan);
-      const env = environmentFor(plan, paths, subject, { checkout: BOOK_FOLDER, on });
+      const env = environmentFor(plan, paths, subject, { on });
       if (json) printJson(env);
       else print(renderEnv(env));
     });
@@ -176,7 +175,7 @@ function registerRender(parent: Command): void {
     .description('write cluster.env and ssh/config from the plan, as `start` and `run` also do')
     .action((_flags: object, command: Command) => {
       const { paths, json } = globals(command);
-      const changed = renderState(loadPlan(paths.plan), paths, { checkout: BOOK_FOLDER });
+      const changed = renderState(loadPlan(paths.plan), paths);
       if (json) printJson({ env: paths.env, sshConfig: paths.sshConfig, changed });
       else
         print(

@@ -3,6 +3,8 @@
 import type { Command } from 'commander';
 import { KfsError } from '../../base/errors.ts';
 import { readJson } from '../../base/json-file.ts';
+import { compileBook } from '../../runner/book/compile.ts';
+import { readJournal } from '../../runner/journal/read-journal.ts';
 import {
   bookRecordFile,
   isRecorded,
@@ -17,6 +19,7 @@ import {
   recordSchema,
 } from '../../runner/publish/record-file.ts';
 import { type Globals, globals } from '../context.ts';
+import { openOrAttach } from '../open-book.ts';
 import { reportFile } from '../terminal/report-file.ts';
 import { printResult } from '../terminal/result.ts';
 
@@ -44,17 +47,13 @@ export function register(cli: Command): void {
     .command('write')
     .description("write a record of each step's latest run, from the journal")
     .argument('<file>', 'the file to write')
-    .action(async (file: string, _flags: unknown, command: Command) => {
-      await write(file, globals(command));
-    });
+    .action((file: string, _flags: unknown, command: Command) => write(file, globals(command)));
   record
     .command('accept')
     .description('merge a file into the record that the pages show')
     .argument('<file>', 'a record from `kfs run --record` or `kfs record write`')
     .addHelpText('after', HELP)
-    .action(async (file: string, _flags: unknown, command: Command) => {
-      await accept(file, globals(command));
-    });
+    .action((file: string, _flags: unknown, command: Command) => accept(file, globals(command)));
   record
     .command('unit')
     .description('measure how long a build of etcd takes here, the unit of the page "Times and sizes"')
@@ -63,27 +62,18 @@ export function register(cli: Command): void {
 
 async function write(file: string, context: Globals): Promise<void> {
   const save = reportFile(file);
-  const [{ openOrAttach }, { readJournal }] = await Promise.all([
-    import('../open-book.ts'),
-    import('../../runner/journal/read-journal.ts'),
-  ]);
   const journal = readJournal(context.paths);
   const events = [...journal.events()].map(({ event }) => event);
   journal.close();
-  const runner = await openOrAttach(context);
-  try {
-    const record = recordOfJournal(runner, events);
-    save(`${JSON.stringify(record, null, 1)}\n`);
-    const steps = Object.keys(record.steps).length;
-    printResult(context, { file, steps }, `${steps} steps written to ${file}`);
-  } finally {
-    await runner.close();
-  }
+  await using runner = await openOrAttach(context);
+  const record = recordOfJournal(runner, events);
+  save(`${JSON.stringify(record, null, 1)}\n`);
+  const steps = Object.keys(record.steps).length;
+  printResult(context, { file, steps }, `${steps} steps written to ${file}`);
 }
 
 async function accept(file: string, { book, json }: Globals): Promise<void> {
   const target = bookRecordFile(book);
-  const { compileBook } = await import('../../runner/book/compile.ts');
   const manifest = await compileBook(book);
   const fresh = readRecord(file);
   writeBookRecord(book, mergeRecords(manifest, readBookRecord(book), fresh));

@@ -1,6 +1,6 @@
 /** `kfs replace`: a new data disk in the place of a dead one, or a new login key. */
 import type { Command } from 'commander';
-import { KfsError } from '../../base/errors.ts';
+import { KfsError, notAmong } from '../../base/errors.ts';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { subjectsOf } from '../../cluster/plan/plan.ts';
 import { globals } from '../context.ts';
@@ -42,9 +42,7 @@ async function disk(machine: string, flags: ProcedureFlags & { destroy?: string 
   const context = globals(command);
   const storage = subjectsOf(loadPlan(context.paths.plan), 'storage');
   if (!storage.includes(machine))
-    throw new KfsError('usage', `the plan has no machine ${machine} with data disks`, {
-      next: `name one of these: ${storage.join(', ')}`,
-    });
+    throw notAmong(`the plan has no machine ${machine} with data disks`, storage);
   if (storage.length === 1)
     throw new KfsError('refused', `only ${machine} stores data, so no other disk has a replica`, {
       next: 'restore from a backup: kfs restore everything --help',

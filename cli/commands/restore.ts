@@ -4,11 +4,11 @@ import { type Command, InvalidArgumentError } from 'commander';
 import { KfsError } from '../../base/errors.ts';
 import { typedMebibytes } from '../../cluster/kubernetes/quantity.ts';
 import { choiceBetween, chooseBackup, findClaim } from '../../cluster/operate/backup/catalog.ts';
-import type { Command as Program } from '../../cluster/operate/backup/programs.ts';
+import { restoreClaim } from '../../cluster/operate/backup/programs.ts';
 import { planFileRestore, restoreFile } from '../../cluster/operate/backup/restore-file.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { printResult } from '../terminal/result.ts';
-import { DRY_RUN, FROM, nameOf, openSession, warnIfIncomplete } from './backup/session.ts';
+import { type BackupFlags, DRY_RUN, FROM, nameOf, openSession, warnIfIncomplete } from './backup/session.ts';
 import { registerDatabase } from './restore/database.ts';
 import { type ClaimFlags, restoreDeleted } from './restore/deleted-claim.ts';
 import { registerEtcd } from './restore/etcd.ts';
@@ -27,11 +27,6 @@ If a command is interrupted, run it again.
 
 /** The status of `restore-claim` after it has passed over damaged files. */
 const FILES_LOST = 3;
-
-interface Flags {
-  from?: string;
-  dryRun?: boolean;
-}
 
 export function register(cli: Command): void {
   const restore = cli.command('restore').addHelpText('after', HELP);
@@ -69,24 +64,16 @@ function quantity(text: string): string {
   throw new InvalidArgumentError('Write a size with a unit, such as 500Mi or 2Gi.');
 }
 
-async function file(name: string, path: string, flags: Flags & { to: string }, command: Command) {
+async function file(name: string, path: string, flags: BackupFlags & { to: string }, command: Command) {
   const { context, programs } = openSession(command);
   const { dryRun = false } = flags;
   const backup = await chooseBackup(programs, flags.from);
-  const plan = await planFileRestore(
-    programs,
-    backup,
-    await findClaim(programs, backup, name),
-    path,
-    flags.to,
-  );
+  const saved = await findClaim(programs, backup, name);
+  const plan = await planFileRestore(programs, backup, saved, path, flags.to);
   await warnIfIncomplete(programs, backup);
   if (!dryRun) await restoreFile(programs, plan);
-  printResult(
-    context,
-    { dryRun, ...plan },
-    `${dryRun ? 'would write' : 'wrote'} ${plan.to} from ${nameOf(backup)}`,
-  );
+  const text = `${dryRun ? 'would write' : 'wrote'} ${plan.to} from ${nameOf(backup)}`;
+  printResult(context, { dryRun, ...plan }, text);
 }
 
 async function claim(name: string, flags: ClaimFlags, command: Command) {
@@ -99,13 +86,7 @@ async function claim(name: string, flags: ClaimFlags, command: Command) {
     throw await choiceBetween(programs, backup, `the backup ${backup.id} may lack files of ${name}`);
   await warnIfIncomplete(programs, backup);
   const to = flags.replace ? name : `${name}-restored`;
-  const program: Program = [
-    'restore-claim',
-    backup.id,
-    name,
-    to.split('/')[1]!,
-    ...(flags.size ? [flags.size] : []),
-  ];
+  const program = restoreClaim(backup.id, name, to, flags.size);
   programs.locate(program);
   const failure = new KfsError('step-failed', `${name} isn't restored`, {
     next: `correct what the lines above say, then run the same command with --from ${backup.id}`,

@@ -1,6 +1,7 @@
 /** `kfs start`: the book and its runner at one address of this computer. */
 import type { Command } from 'commander';
 import { globals } from '../context.ts';
+import { portNumber } from '../values.ts';
 import { type StartOptions, USUAL_PORT } from './start/options.ts';
 
 export function register(cli: Command): void {
@@ -17,7 +18,7 @@ export function register(cli: Command): void {
         'the lab. Ctrl-C stops the preparation, and the next start continues it. A lab\n' +
         'that is up stays up until you run kfs lab down.',
     )
-    .option('--port <number>', `port on 127.0.0.1 (default: ${USUAL_PORT}, or any free one)`)
+    .option('--port <number>', `port on 127.0.0.1 (default: ${USUAL_PORT}, or any free one)`, portNumber)
     .option('--no-open', "don't open the browser")
     .option('--no-lab', "don't prepare a lab (a book of your own never gets one)")
     .addHelpText(

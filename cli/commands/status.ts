@@ -72,7 +72,7 @@ export function register(cli: Command): void {
       standing.chapters = standing.chapters.filter(({ slug }) => named.has(slug));
       if (context.json)
         process.stdout.write(`${JSON.stringify(flags.chapters ? standing : cells, null, 2)}\n`);
-      else if (flags.reasons) printReasons(cells);
+      else if (flags.reasons) process.stdout.write(cells.map(reasonLine).join(''));
       else {
         const columns = process.stdout.columns || PIPED;
         const table = flags.chapters ? chaptersText(standing) : matrixText(manifest, cells, columns);
@@ -98,10 +98,5 @@ export function select(manifest: Manifest, cells: Cell[], what: string[]): Cell[
   return cells.filter(cell => meant.has(cell.step));
 }
 
-function printReasons(cells: Cell[]): void {
-  for (const cell of cells) {
-    process.stdout.write(
-      `${SIGN[cell.status]} ${cell.step} ${paint('cyan', cell.subject)}  ${cell.status}: ${cell.reason}\n`,
-    );
-  }
-}
+const reasonLine = ({ step, subject, status, reason }: Cell): string =>
+  `${SIGN[status]} ${step} ${paint('cyan', subject)}  ${status}: ${reason}\n`;

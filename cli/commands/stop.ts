@@ -14,6 +14,8 @@ import { type Globals, globals, paint } from '../context.ts';
 import { EXIT } from '../exit.ts';
 import { assertMachines } from '../machine-words.ts';
 import { rulesOf } from '../open-book.ts';
+import { printResult } from '../terminal/result.ts';
+import { repeatable } from '../values.ts';
 
 const HELP = `
 Name step ids, pages, chapters (one-machine/etcd), or parts. Without a name, the
@@ -59,15 +61,13 @@ export function register(cli: Command): void {
   cli
     .command('stop')
     .argument('[what...]', 'steps, pages, chapters, or parts (default: all running steps)')
-    .option('--on <machine>', 'only on this machine (or workstation), repeatable', collect)
+    .option('--on <machine>', 'only on this machine (or workstation), repeatable', repeatable)
     .option('--force', 'kill the steps at once, without time to clean up')
     .addHelpText('after', HELP)
     .action(async (what: string[], flags: { on?: string[]; force?: boolean }, command: Command) => {
       process.exitCode = await stop(what, flags, globals(command));
     });
 }
-
-const collect = (value: string, before: string[] = []): string[] => [...before, value];
 
 async function stop(
   what: string[],
@@ -80,16 +80,11 @@ async function stop(
   const all = leftRuns(context.paths);
   await refuseUnknown(what, on ?? [], all, context);
   const runs = all.filter(isMeant);
-  const runner = runs.length > 0 ? await ownRunner(context) : undefined;
-  try {
-    void runner?.resume();
-    const ended = await Promise.all(runs.map(run => end(run, force, context, runner)));
-    if (context.json) process.stdout.write(`${JSON.stringify(ended, null, 2)}\n`);
-    else print(ended, all);
-    return ended.every(({ outcome }) => outcome !== 'running') ? EXIT.ok : EXIT.failed;
-  } finally {
-    await runner?.close();
-  }
+  await using runner = runs.length > 0 ? await ownRunner(context) : undefined;
+  void runner?.resume();
+  const ended = await Promise.all(runs.map(run => end(run, force, context, runner)));
+  printResult(context, ended, inWords(ended, all), 2);
+  return ended.every(({ outcome }) => outcome !== 'running') ? EXIT.ok : EXIT.failed;
 }
 
 /** What a run can be named by. */
@@ -157,14 +152,12 @@ async function signal({ run, host }: LeftRun, force: boolean, at: Globals): Prom
   }
 }
 
-function print(ended: Stopped[], all: LeftRun[]): void {
-  for (const { step, subject, outcome, reason } of ended) {
-    const mark = outcome === 'running' ? paint('red', '✘') : paint('yellow', '■');
-    process.stdout.write(`${mark} ${step}  ${paint('cyan', subject)}  ${outcome}: ${reason}\n`);
-  }
-  if (ended.length > 0) return;
+function inWords(ended: Stopped[], all: LeftRun[]): string | string[] {
+  if (ended.length > 0)
+    return ended.map(({ step, subject, outcome, reason }) => {
+      const mark = outcome === 'running' ? paint('red', '✘') : paint('yellow', '■');
+      return `${mark} ${step}  ${paint('cyan', subject)}  ${outcome}: ${reason}`;
+    });
   const others = all.map(({ step, subject }) => `${step} (${subject})`).join(', ');
-  process.stdout.write(
-    others ? `none of these steps is running. Running now: ${others}\n` : 'no step is running\n',
-  );
+  return others ? `none of these steps is running. Running now: ${others}` : 'no step is running';
 }

@@ -1,10 +1,11 @@
 /** `kfs test`, which is `npm test`. The tests are loaded only when it's called, so the program starts without them. */
 
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { type Command, Option } from 'commander';
 import { globals } from '../context.ts';
 import { EXIT } from '../exit.ts';
 import { printResult } from '../terminal/result.ts';
 import { printVerdict } from '../terminal/verdict.ts';
+import { whole } from '../values.ts';
 
 const HELP = `
 Scopes:
@@ -30,7 +31,7 @@ export function register(cli: Command): void {
     )
     .option('--with <suite...>', 'also run these suites')
     .option('--fresh', 'run lab-book from an empty disk, instead of restoring saved chapters')
-    .option('--within <minutes>', "fail the suites that haven't ended after this time", minutes)
+    .option('--within <minutes>', "fail the suites that haven't ended after this time", whole(1, 100_000))
     .option('--only <text>', 'only the part of this name, or the test files whose path contains this text')
     .option('--keep', 'leave the lab of a suite that runs the book, to look at its machines')
     .option('--list', 'list the suites, with the last pass of each long one')
@@ -39,11 +40,8 @@ export function register(cli: Command): void {
       const { listSuites, runRelease, runTests } = await import('../../e2e/harness/main.ts');
       if (flags.list) {
         const { SUITES } = await import('../../e2e/harness/suites.ts');
-        return printResult(
-          globals(command),
-          { suites: SUITES.map(({ name, scope }) => ({ name, scope })) },
-          listSuites().trimEnd(),
-        );
+        const suites = SUITES.map(({ name, scope }) => ({ name, scope }));
+        return printResult(globals(command), { suites }, listSuites().trimEnd());
       }
       if (globals(command).json) return printVerdict();
       const interrupt = new AbortController();
@@ -51,9 +49,4 @@ export function register(cli: Command): void {
       const passed = await (flags.release ? runRelease : runTests)(names, flags, interrupt.signal);
       process.exitCode = interrupt.signal.aborted ? EXIT.interrupted : passed ? EXIT.ok : EXIT.failed;
     });
-}
-
-function minutes(text: string): number {
-  if (/^[1-9]\d*$/.test(text)) return Number(text);
-  throw new InvalidArgumentError('Write a whole number of minutes, 1 or more.');
 }

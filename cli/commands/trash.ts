@@ -7,8 +7,8 @@ import { claimOf, requireTrash, type TrashContents } from '../../cluster/operate
 import { interruptible } from '../terminal/interruptible.ts';
 import { printResult } from '../terminal/result.ts';
 import { table } from '../terminal/table.ts';
-import { DRY_RUN } from './backup/session.ts';
-import { openUndo, utc } from './restore/undo-session.ts';
+import { DRY_RUN, utc } from './backup/session.ts';
+import { openUndo } from './restore/undo-session.ts';
 
 const HELP = `
 Everything stays for seven days, unless Ceph runs short of space. To bring it

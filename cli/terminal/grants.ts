@@ -23,12 +23,7 @@ export function describeGranted(granted: Granted, isLab: boolean): string {
 }
 
 export function describeGrants(grants: Grant[], warnings: string[]): string {
-  const rows = grants.map(({ person, namespace, expires, account }) => [
-    person,
-    namespace,
-    until(expires),
-    account,
-  ]);
+  const rows = grants.map(one => [one.person, one.namespace, until(one.expires), one.account]);
   const list = table([['PERSON', 'NAMESPACE', 'EXPIRES', 'ACCOUNT'], ...rows]).trimEnd();
   return [rows.length > 0 ? list : 'You have given nobody access.', ...warnings.map(warning)].join('\n');
 }

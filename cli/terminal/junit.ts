@@ -7,11 +7,7 @@ import { TailBuffer } from './tail-buffer.ts';
 
 /** `restored`: ids of steps that were not run, because nothing that they depend on has changed. */
 export function junit(runner: Runner, results: RunResult[], restored: string[] = []): string {
-  const suites = new Map<string, RunResult[]>();
-  for (const result of results) {
-    const chapter = stepById(runner.manifest(), result.step).chapter;
-    suites.set(chapter, [...(suites.get(chapter) ?? []), result]);
-  }
+  const suites = Map.groupBy(results, ({ step }) => stepById(runner.manifest(), step).chapter);
   const body = [...suites].map(([chapter, members]) => suite(runner, chapter, members)).join('');
   const first = restored.length > 0 ? skippedSuite(restored) : '';
   return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites${counts(results, restored.length)}>\n${first}${body}</testsuites>\n`;

@@ -77,10 +77,8 @@ export const sizeOf = ({ isTTY, columns, rows }: NodeJS.WriteStream = process.st
 function inForeground(): boolean {
   if (!process.stdin.isTTY) return true;
   try {
-    const [, , group, , , foreground] = readFileSync('/proc/self/stat', 'utf8')
-      .split(') ')
-      .at(-1)!
-      .split(' ');
+    const stat = readFileSync('/proc/self/stat', 'utf8');
+    const [, , group, , , foreground] = stat.split(') ').at(-1)!.split(' ');
     return group === foreground;
   } catch {
     return true; // no /proc: not Linux

@@ -30,17 +30,12 @@ export function matrixText(manifest: Manifest, cells: Cell[], columns: number): 
   const width = Math.max(...[...byStep.keys()].map(id => id.length), 4) + 2;
   const wide = (name: string) => Math.max(name.length, 2) + 2;
   const fits = 2 + width + subjects.reduce((sum, name) => sum + wide(name), 0) <= columns;
-  const row = (mine: Cell[]) =>
-    fits
-      ? subjects
-          .map(name =>
-            signOf(
-              mine.find(({ subject }) => subject === name),
-              wide(name),
-            ),
-          )
-          .join('')
-      : counted(mine);
+  const column = (mine: Cell[], name: string) => {
+    const cell = mine.find(({ subject }) => subject === name);
+    return (cell ? SIGN[cell.status] : ' ') + ' '.repeat(wide(name) - 1);
+  };
+  const row = (mine: Cell[]) => (fits ? subjects.map(name => column(mine, name)).join('') : counted(mine));
+  const heading = `  ${''.padEnd(width)}${subjects.map(name => name.padEnd(wide(name))).join('')}`.trimEnd();
   const lines = manifest.chapters.flatMap(chapter => {
     const steps = manifest.steps.filter(step => step.chapter === chapter.slug && byStep.has(step.id));
     if (steps.length === 0) return [];
@@ -48,14 +43,7 @@ export function matrixText(manifest: Manifest, cells: Cell[], columns: number): 
     return [
       '',
       `${paint('bold', `${chapter.number} ${chapter.title}`.trim())}  ${progressWords(progress)}`,
-      ...(fits
-        ? [
-            paint(
-              'dim',
-              `  ${''.padEnd(width)}${subjects.map(name => name.padEnd(wide(name))).join('')}`.trimEnd(),
-            ),
-          ]
-        : []),
+      ...(fits ? [paint('dim', heading)] : []),
       ...steps.map(step =>
         noted(`  ${step.id.padEnd(width)}${row(byStep.get(step.id)!)}`, countNote(step), columns),
       ),
@@ -69,9 +57,6 @@ function noted(line: string, note: string, columns: number): string {
   const fits = stripVTControlCharacters(line).length + note.length + 2 <= columns;
   return note && fits ? `${line}  ${paint('dim', note)}` : line.trimEnd();
 }
-
-const signOf = (cell: Cell | undefined, width: number): string =>
-  `${cell ? SIGN[cell.status] : ' '}${' '.repeat(width - 1)}`;
 
 /** What most machines have in common comes first; the few that differ have their names. */
 function counted(cells: Cell[]): string {

@@ -160,12 +160,8 @@ function runningNow(live: Map<string, Live>): string {
 
 /** With the newest line that the step has printed. A progress bar ends its lines with a carriage return. */
 function stillRunning({ started, tail }: Live, took: number, width: number): string {
-  const newest = lastLine(
-    tail
-      .text(5)
-      .split(/[\r\n]/)
-      .findLast(line => lastLine(line) !== '') ?? '',
-  );
+  const lines = tail.text(5).split(/[\r\n]/);
+  const newest = lines.map(lastLine).findLast(Boolean) ?? '';
   const head = `… ${started.step.padEnd(width)}  ${started.subject.padEnd(SUBJECT_WIDTH)} ${duration(took)} so far`;
   return `${head}${newest && `: ${newest}`}\n`;
 }

@@ -1,5 +1,9 @@
-/** Prints a command's result: `value` with `--json`, and otherwise `text`, if there is something to say. */
-export function printResult({ json }: { json: boolean }, value: object, text = ''): void {
-  const line = json ? JSON.stringify(value) : text;
-  if (line) process.stdout.write(`${line}\n`);
+export function printResult(
+  { json }: { json: boolean },
+  value: object,
+  text: string | string[] = '',
+  indent = 0,
+): void {
+  const lines = json ? JSON.stringify(value, null, indent) : [text].flat().join('\n');
+  if (lines) process.stdout.write(lines.replace(/\n?$/, '\n'));
 }

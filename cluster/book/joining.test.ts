@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { assertNone } from '../../base/testing/assert-none.ts';
+import { stepById } from '../../runner/book/order.ts';
 import type { JournalEvent } from '../../runner/events.ts';
 import { Cells } from '../../runner/run/cells/derive.ts';
 import { History } from '../../runner/run/cells/history.ts';
@@ -14,7 +15,7 @@ import { statePaths } from '../../runner/state.ts';
 import { CLUSTER_RULES } from '../plan/for-runner.ts';
 import type { Plan } from '../plan/plan.ts';
 import { manifest, onAll } from '../testing/book.ts';
-import { everythingDone } from '../testing/finished.ts';
+import { everythingDone, runOf } from '../testing/finished.ts';
 import { ALL, testPlan, WORKER } from '../testing/plan.ts';
 
 /** A cluster on which everything was done under one plan, but for some steps or cells, and its plan now. */
@@ -43,14 +44,12 @@ function cluster(
 }
 
 /** On the workstation. */
-function failedRun(step: string): JournalEvent[] {
-  const fields = { kind: 'step', digest: '', inputs: {}, mode: 'run', by: 'cli' };
-  const started = { type: 'run.started', at: 1, run: 'r', step, subject: 'workstation' };
-  return [
-    { ...started, identity: 'workstation', ...fields },
-    { type: 'run.finished', at: 2, run: 'r', outcome: 'failed', reason: 'exit status 1' },
-  ] as unknown as JournalEvent[];
-}
+const failedRun = (id: string, book = manifest): JournalEvent[] =>
+  runOf(
+    stepById(book, id),
+    { run: 'r', subject: 'workstation', identity: 'workstation', inputs: {} },
+    'failed',
+  );
 
 const told = (cells: CellRef[]) => cells.map(keyOf);
 const blank = (machine: string) =>
@@ -167,7 +166,7 @@ test('what the reader has not reached yet, and drills that need a person, stay f
 });
 
 test('what failed while a machine joined is tried again, on other machines too', () => {
-  const at = grownInSmallBook([], failedRun('list'));
+  const at = grownInSmallBook([], failedRun('list', BOOK));
   assert.ok(told(joining(at, ['n2']).cells).includes('list workstation'));
 });
 

@@ -10,7 +10,6 @@ import { insideLabArgv } from '../../lab/ssh.ts';
 import type { StatePaths } from '../../runner/state.ts';
 import { setInPlan } from '../plan/edit.ts';
 import { loadPlan } from '../plan/load.ts';
-import { ofLab } from '../plan/plan.ts';
 import {
   credentialsFor,
   directoryUrl,
@@ -20,6 +19,7 @@ import {
   preparePebble,
   rootUrl,
 } from './acme-servers.ts';
+import { assertOfLab } from './applications.ts';
 
 export const ACME_STATES = ['on', 'off', 'refusing'] as const;
 export type AcmeState = (typeof ACME_STATES)[number];
@@ -41,10 +41,7 @@ LEGO_DNS_PROPAGATION_DISABLE_ANS=true
 
 export async function setAcme(paths: StatePaths, state: AcmeState, report?: Report): Promise<AcmeStatus> {
   const plan = loadPlan(paths.plan);
-  if (!ofLab(plan))
-    throw new KfsError('usage', "the plan's machines aren't in the lab", {
-      next: 'add `applications.public` to the plan yourself, as the chapter "Let\'s Encrypt certificates" shows',
-    });
+  assertOfLab(plan, 'applications.public', "Let's Encrypt certificates");
   if (!plan.applications)
     throw new KfsError('usage', 'the plan has no web sites', { next: 'run `kfs lab applications` first' });
   const lab = new Lab(paths.lab);

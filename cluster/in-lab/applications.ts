@@ -25,15 +25,17 @@ const applicationsFor = ({ network: { subnet } }: Plan) => ({
   sites: ['hello', 'news'].map(name => ({ name, namespace: name })),
 });
 
+/** The lab's commands can't add this field for real machines. */
+export function assertOfLab(plan: Plan, field: string, chapter: string): void {
+  if (ofLab(plan)) return;
+  const next = `add \`${field}\` to the plan yourself, as the chapter "${chapter}" shows`;
+  throw new KfsError('usage', "the plan's machines aren't in the lab", { next });
+}
+
 /** A plan without `applications` gets that field. */
-export async function openDoor(
-  paths: StatePaths,
-): Promise<{ door: string; domain: string; sites: string[] }> {
+export async function openDoor(paths: StatePaths) {
   const before = loadPlan(paths.plan);
-  if (!ofLab(before))
-    throw new KfsError('usage', "the plan's machines aren't in the lab", {
-      next: 'add `applications` to the plan yourself, as the chapter "Your applications" shows',
-    });
+  assertOfLab(before, 'applications', 'Your applications');
   const applications = before.applications ?? applicationsFor(before);
   const door = await open(paths, { address: applications.door, port: 443, outside: 8443 });
   if (!before.applications) setInPlan(paths.plan, ['applications'], applications);

@@ -13,7 +13,8 @@ import { ROOT_FILE } from '../../software/component.ts';
 import { knownHost } from '../features/gitops.ts';
 import { setInPlan } from '../plan/edit.ts';
 import { loadPlan } from '../plan/load.ts';
-import { ofLab, type Plan } from '../plan/plan.ts';
+import type { Plan } from '../plan/plan.ts';
+import { assertOfLab } from './applications.ts';
 
 const PORT = 2222;
 const REPOSITORY = '/srv/apps.git';
@@ -57,7 +58,11 @@ export async function setGitServer(
     await server.switchOff();
     return status;
   }
-  assertReady(plan);
+  assertOfLab(plan, 'gitops', 'GitOps with Flux');
+  if (!plan.applications)
+    throw new KfsError('usage', 'GitOps builds on the chapter "Your applications"', {
+      next: 'begin with: kfs lab applications',
+    });
   const keeperPid = await lab.insidePid();
   const archive = await builtFile('git-server', ROOT_FILE, report);
   await server.switchOff();
@@ -71,17 +76,6 @@ export async function setGitServer(
   replaceFile(join(server.folder, 'known_hosts'), `${knownHost({ gitops })}\n`);
   await cloneForReader(clone, repository, server.folder, lab.paths.connect);
   return status;
-}
-
-function assertReady(plan: Plan): void {
-  if (!ofLab(plan))
-    throw new KfsError('usage', "the plan's machines aren't in the lab", {
-      next: 'add `gitops` to the plan yourself, as the chapter "GitOps with Flux" shows',
-    });
-  if (!plan.applications)
-    throw new KfsError('usage', 'GitOps builds on the chapter "Your applications"', {
-      next: 'begin with: kfs lab applications',
-    });
 }
 
 async function unpack(archive: string, root: string): Promise<void> {

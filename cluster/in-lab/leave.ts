@@ -48,34 +48,30 @@ async function movePlan(paths: StatePaths, tell: Tell): Promise<void> {
 
 /** One rename moves everything, so an interruption leaves the directory either the lab's or empty. */
 async function moveDirectory(paths: StatePaths, tell: Tell): Promise<void> {
-  const owner = hold(paths);
+  using _owner = hold(paths);
+  await stopLab(paths, tell);
+  const real = realpathSync(paths.root);
+  const aside = unusedName(`${real}-lab`);
+  // First, because the lab's kubectl must never name a directory that has a real cluster's keys.
+  const { saves, servers, spec, sshConfig, connect } = new Lab(paths.lab).paths;
+  const scripts = [...stateWithDisks(paths), saves, servers, spec, sshConfig, connect].filter(
+    path => ![dirname(paths.journal), join(paths.root, PAGES)].includes(path) && existsSync(path),
+  );
+  await relocate(scripts, { [paths.root]: aside, [real]: aside });
   try {
-    await stopLab(paths, tell);
-    const real = realpathSync(paths.root);
-    const aside = unusedName(`${real}-lab`);
-    // First, because the lab's kubectl must never name a directory that has a real cluster's keys.
-    const { saves, servers, spec, sshConfig, connect } = new Lab(paths.lab).paths;
-    const scripts = [...stateWithDisks(paths), saves, servers, spec, sshConfig, connect].filter(
-      path => ![dirname(paths.journal), join(paths.root, PAGES)].includes(path) && existsSync(path),
-    );
-    await relocate(scripts, { [paths.root]: aside, [real]: aside });
-    try {
-      renameSync(real, aside);
-    } catch (cause) {
-      await relocate(scripts, { [aside]: paths.root });
-      throw new KfsError('state-broken', `can't move the lab to ${aside}: ${(cause as Error).message}`, {
-        next: 'give your own machines another state directory: kfs --state DIR plan init',
-        cause,
-      });
-    }
-    mkdirSync(real, { mode: 0o700 });
-    if (existsSync(join(aside, PAGES))) renameSync(join(aside, PAGES), join(real, PAGES));
-    tell(
-      `The lab and its keys are in ${aside} now. Delete that directory, or use it: kfs --state ${aside} start`,
-    );
-  } finally {
-    owner.release();
+    renameSync(real, aside);
+  } catch (cause) {
+    await relocate(scripts, { [aside]: paths.root });
+    throw new KfsError('state-broken', `can't move the lab to ${aside}: ${(cause as Error).message}`, {
+      next: 'give your own machines another state directory: kfs --state DIR plan init',
+      cause,
+    });
   }
+  mkdirSync(real, { mode: 0o700 });
+  if (existsSync(join(aside, PAGES))) renameSync(join(aside, PAGES), join(real, PAGES));
+  tell(
+    `The lab and its keys are in ${aside} now. Delete that directory, or use it: kfs --state ${aside} start`,
+  );
 }
 
 async function stopLab(paths: StatePaths, tell: Tell): Promise<void> {

@@ -53,12 +53,9 @@ export class LabPreparer {
   async stop(): Promise<void> {
     if (!this.#controller) return;
     this.#controller.abort();
-    let impatient: NodeJS.Timeout | undefined;
-    const late = new Promise<void>(done => {
-      impatient = setTimeout(done, PATIENCE);
-    });
-    await Promise.race([this.#running, late]);
-    clearTimeout(impatient);
+    const late = Promise.withResolvers<void>();
+    using _timer = setTimeout(late.resolve, PATIENCE);
+    await Promise.race([this.#running, late.promise]);
   }
 
   async #try(signal: AbortSignal): Promise<void> {

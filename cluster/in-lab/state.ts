@@ -1,6 +1,7 @@
 /** What of the state directory belongs to the disks of the lab: saved and restored with them, so that both fit. */
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { Lock } from '../../base/lock.ts';
 import { takeOwnership } from '../../runner/journal/owner.ts';
 import type { StatePaths } from '../../runner/state.ts';
 
@@ -16,7 +17,5 @@ export function stateWithDisks({ root }: StatePaths): string[] {
 }
 
 /** Throws state-busy while a runner works with the state; until the release none can. */
-export function holdState({ journal }: StatePaths): { release(): void } {
-  if (!existsSync(dirname(journal))) return { release: () => {} };
-  return takeOwnership(journal);
-}
+export const holdState = ({ journal }: StatePaths): Lock | undefined =>
+  existsSync(dirname(journal)) ? takeOwnership(journal) : undefined;

@@ -23,17 +23,22 @@ export async function switchOnInstalled(lab: Lab, report: Report, signal?: Abort
   // A machine would boot the installer on its stick.
   for (const { name, stick } of status.machines)
     if (!stick && !(await isBlank(machinePaths(lab.paths, name).disk(0)))) names.push(name);
+  const booted = boot(lab, names, report);
+  await Promise.race([booted, ...(signal ? [aborted(signal, booted)] : [])]);
+}
+
+/** Switches these machines on, and waits until all of them answer. */
+export async function boot(lab: Lab, names: string[], report: Report): Promise<void> {
   const total = names.length;
   let done = 0;
   if (total > 0) report({ phase: 'machines', done, total, text: `switching on ${names.join(', ')}` });
-  const booted = Promise.all(
+  await Promise.all(
     names.map(async name => {
       await lab.power(name, 'on');
       await lab.waitForSsh(name, BOOT_MS);
       report({ phase: 'machines', done: ++done, total, text: `${name} is up` });
     }),
   );
-  await Promise.race([booted, ...(signal ? [aborted(signal, booted)] : [])]);
 }
 
 /** An armed machine keeps asking the network, because `kfs install serve` may still be starting. */

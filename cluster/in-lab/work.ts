@@ -14,9 +14,8 @@ import type { StatePaths } from '../../runner/state.ts';
 import { ensureBuilder } from '../../software/builder/builder.ts';
 import { ensureImage } from '../../software/os-image/build.ts';
 import { publishers } from '../../software/published/address.ts';
-import { loadPlanIfAny } from '../plan/load.ts';
 import type { Plan } from '../plan/plan.ts';
-import { assertNotReal } from '../state/machines.ts';
+import { assertNotReal, validPlanAt } from '../state/machines.ts';
 import { trustRestartedPebble } from './acme.ts';
 import type { Stage } from './meter.ts';
 import type { LabOutcome, LabTry, LabWork } from './preparer.ts';
@@ -64,7 +63,7 @@ async function first(paths: StatePaths, attempt: LabTry): Promise<LabOutcome> {
 /** There is a plan. A lab is for those of a lab only, and one that is up is left alone. */
 async function again(paths: StatePaths, attempt: LabTry): Promise<LabOutcome> {
   const lab = new Lab(paths.lab);
-  const plan = planIfRight(paths);
+  const plan = validPlanAt(paths.plan);
   if (!plan || !isOf(lab, plan, paths.plan) || (await lab.status()).up) return null;
   const lacking = await lookAtHost(attempt);
   if (lacking) return lacking;
@@ -73,15 +72,6 @@ async function again(paths: StatePaths, attempt: LabTry): Promise<LabOutcome> {
   await trustRestartedPebble(paths);
   await switchOnInstalled(lab, attempt.report, attempt.signal);
   return ready(lab, plan);
-}
-
-/** What a plan that cannot be used lacks is told elsewhere. */
-function planIfRight(paths: StatePaths): Plan | null {
-  try {
-    return loadPlanIfAny(paths.plan);
-  } catch {
-    return null;
-  }
 }
 
 const isOf = (lab: Lab, { machines, ssh }: Plan, file: string): boolean =>

@@ -6,12 +6,11 @@
 import { mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { readJson } from '../../base/json-file.ts';
+import { readJson, replaceJson } from '../../base/json-file.ts';
 import { withLock } from '../../base/lock.ts';
 import { flush } from '../../base/replace-file.ts';
 import type { Job } from '../../software/os-image/job.ts';
 import type { OwnAddress } from './own-address.ts';
-import { replaceJson } from './replace-json.ts';
 
 export interface InstallMachine extends Job {
   mac: string;
@@ -96,23 +95,18 @@ export class Armings {
   }
 
   /** MAC addresses of the machines that are armed now, sorted. */
-  async expected(): Promise<string[]> {
-    const all = await this.#all('armed');
-    return all.flatMap(arming => (this.#holds(arming) ? [arming.mac] : [])).sort();
+  expected(): Promise<string[]> {
+    return this.#list('armed', 'mac', arming => this.#holds(arming));
   }
 
   /** Names of the machines that are armed now, and on which the book's steps are to be run afterwards. */
-  async announced(): Promise<string[]> {
-    const all = await this.#all('armed');
-    return all.flatMap(arming => (arming.joins && this.#holds(arming) ? [arming.name] : [])).sort();
+  announced(): Promise<string[]> {
+    return this.#list('armed', 'name', arming => arming.joins && this.#holds(arming));
   }
 
   /** Names of the machines that have received their config, and on which the book's steps are to be run now. */
-  async joining(): Promise<string[]> {
-    const all = await this.#all('handed');
-    return all
-      .flatMap(arming => (arming.joins && this.#isPlanned(arming, sameMachine) ? [arming.name] : []))
-      .sort();
+  joining(): Promise<string[]> {
+    return this.#list('handed', 'name', arming => arming.joins && this.#isPlanned(arming, sameMachine));
   }
 
   /** Nothing is left to do on the machine without being asked. */
@@ -173,6 +167,10 @@ export class Armings {
 
   #isPlanned(arming: Arming, agrees: Agreement): boolean {
     return this.#planned?.().some(machine => agrees(machine, arming)) ?? true;
+  }
+
+  async #list(kind: Kind, field: 'mac' | 'name', counts: (arming: Arming) => unknown): Promise<string[]> {
+    return (await this.#all(kind)).flatMap(arming => (counts(arming) ? arming[field] : [])).sort();
   }
 
   async #all(kind: Kind): Promise<Arming[]> {

@@ -21,7 +21,6 @@ export interface BootFilesOptions {
   out: string;
 }
 
-//#region make
 /** Where the installer looks for the CA. */
 const CA_PATH = 'etc/kfs/services-ca.crt';
 
@@ -77,7 +76,6 @@ async function addedArchive({ ca }: BootFilesOptions): Promise<Buffer> {
   );
   return cpio({ [CA_PATH]: certificate, ...Object.fromEntries(describe) });
 }
-//#endregion
 
 /** Whether the files are there already, from the same image, for the same address. */
 export async function areMade(options: BootFilesOptions): Promise<boolean> {

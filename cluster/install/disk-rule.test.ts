@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { execaSync } from 'execa';
 import { KfsError } from '../../base/errors.ts';
+import { seeded } from '../../base/testing/seeded.ts';
 import { type GivenMachine, type MachineReport, machineFromReport, parseReport } from '../plan/report.ts';
 import { chooseUnattended } from './welcome/disks.ts';
 
@@ -12,11 +13,7 @@ const MODULE = join(import.meta.dirname, '../../software/os-image/dracut/35kfs')
 const GIB = 2 ** 30;
 const SIZES = [...[8, 16, 28, 40].flatMap(gib => [gib * GIB - 4096, gib * GIB]), 256e9, 2e12];
 
-let seed = 7;
-function oneOf<T>(...choices: T[]): T {
-  seed = (seed * 48271) % 2147483647;
-  return choices[seed % choices.length]!;
-}
+const { oneOf } = seeded(7);
 
 /** As `kfs-report.sh` collects them. */
 function randomFacts(): string {
@@ -81,11 +78,8 @@ test('whatever the plan accepts, the installer accepts', () => {
     const { path } = oneOf(...report.disks);
     const wishes = [{}, { data: ['system'] }, { data: [path] }, { disk: path, data: oneOf([], ['system']) }];
     for (const given of wishes) {
-      const machine = planned(
-        report,
-        serials(report.disks.filter(({ empty }) => !empty && oneOf(true, false))),
-        given,
-      );
+      const confirmed = report.disks.filter(({ empty }) => !empty && oneOf(true, false));
+      const machine = planned(report, serials(confirmed), given);
       if (!machine) continue;
       const { size, sector, empty } = report.disks.find(disk => disk.path === machine.disk)!;
       const job = [machine.data!.includes('system'), machine.contents === 'erase'].map(is =>

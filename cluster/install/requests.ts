@@ -9,18 +9,20 @@
 import { appendFile, mkdir, readFile, rename, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { parseJson } from '../../base/parse-json.ts';
 
-export interface Asked {
+const schema = z.object({
   /** ISO 8601. */
-  at: string;
+  at: z.string(),
   /** The address it came from. */
-  from: string;
+  from: z.string(),
   /** The MAC addresses that it gave. */
-  macs: string[];
-  machine?: string;
-  /** Handed out, or the reason why not. */
-  outcome: 'handed out' | (string & {});
-}
+  macs: z.array(z.string()),
+  machine: z.string().optional(),
+  /** `handed out`, or the reason why not. */
+  outcome: z.string(),
+});
+export type Asked = z.infer<typeof schema>;
 
 /** Bytes. Whoever sends nonsense all day must not fill the disk. */
 const LIMIT = 2 ** 20;
@@ -70,7 +72,7 @@ export class Requests {
   /** Without empty lines and halves. */
   async #read(file: string): Promise<Asked[]> {
     const text = await readFile(this.#path(file), 'utf8').catch(() => '');
-    return text.split('\n').flatMap(line => parsed(line) ?? []);
+    return text.split('\n').flatMap(line => schema.safeParse(parseJson(line)).data ?? []);
   }
 
   #path(file: string): string {
@@ -83,22 +85,6 @@ const isLike = (one: Asked, other: Asked): boolean =>
 
 function fasterOther(error: NodeJS.ErrnoException): void {
   if (error.code !== 'ENOENT') throw error;
-}
-
-const schema = z.object({
-  at: z.string(),
-  from: z.string(),
-  macs: z.array(z.string()),
-  machine: z.string().optional(),
-  outcome: z.string(),
-});
-
-function parsed(line: string): Asked | undefined {
-  try {
-    return schema.parse(JSON.parse(line));
-  } catch {
-    return undefined;
-  }
 }
 
 export const describeRequest = ({ at, from, macs, machine, outcome }: Asked): string => {

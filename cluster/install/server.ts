@@ -111,7 +111,6 @@ async function remember(
   }
 }
 
-//#region decide
 /** Everything is read before the arming is spent: what is missing here is no reason to arm again. */
 async function decide(options: InstallServerOptions, macs: string[], from: string): Promise<Reply> {
   const armings = new Armings(options.folder, options.planned);
@@ -123,7 +122,6 @@ async function decide(options: InstallServerOptions, macs: string[], from: strin
   if (await armings.take(arming)) return { status: 200, text, machine: arming.name, arming };
   return refusal(409, `${arming.name} has just received its config`, arming.name);
 }
-//#endregion
 
 const refusal = (status: number, reason: string, machine?: string): Reply => ({
   ...{ status, text: `${reason}\n` },

@@ -8,11 +8,7 @@ import { attachIfServed, openEngine, planIfValid } from '../../runner/control/op
 import type { Runner } from '../../runner/run/runner.ts';
 import type { Workspace } from '../../runner/state.ts';
 import { CLUSTER_RULES } from '../plan/for-runner.ts';
-import { loadPlanIfAny } from '../plan/load.ts';
 import type { Plan } from '../plan/plan.ts';
-
-/** The plan of the state directory, or null while there is none; an invalid one throws. */
-export const planOrNull = (workspace: Workspace): Plan | null => loadPlanIfAny(workspace.paths.plan);
 
 export const planOnDisk = ({ paths }: Workspace): Plan | null | undefined =>
   planIfValid(CLUSTER_RULES, paths);

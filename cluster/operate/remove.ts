@@ -4,12 +4,11 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { KfsError } from '../../base/errors.ts';
-import { readJson } from '../../base/json-file.ts';
-import { replaceFile } from '../../base/replace-file.ts';
+import { readJson, replaceJson } from '../../base/json-file.ts';
 import { assertHere } from '../../runner/journal/handover.ts';
 import type { Runner, Selection } from '../../runner/run/runner.ts';
 import { inRounds, type Obstacle, obstacleIn, type Round } from '../../runner/run/series/rounds.ts';
-import { BOOK_FOLDER, type StatePaths, type Workspace } from '../../runner/state.ts';
+import type { StatePaths, Workspace } from '../../runner/state.ts';
 import { planDigest, savePlan } from '../plan/edit.ts';
 import { editMachines } from '../plan/edit-machines.ts';
 import { loadPlan, readPlanText } from '../plan/load.ts';
@@ -37,57 +36,51 @@ export async function removeMachines(
 ): Promise<Removal> {
   const { paths } = at;
   assertHere(paths.journal);
-  const runner = planOnly ? undefined : await openOrAttach(at);
-  try {
-    const seen = readPlanText(paths.plan);
-    const before = loadPlan(paths.plan);
-    const unfinished = leaving(paths).filter(name => !before.machines.some(machine => machine.name === name));
-    const planned = [...new Set(names)].filter(name => !unfinished.includes(name));
-    const text = textWithout(seen, paths.plan, before, planned);
-    const inCluster = runner && (names.some(name => unfinished.includes(name)) || ranSteps(runner, names));
-    if (inCluster && before.machines.length - planned.length === 1) throw lastOne(names);
-    const hook = inCluster && hookOf(runner);
-    if (hook) noteLeaving(paths, [...unfinished, ...planned]);
-    const plan = replacePlan(paths, seen, text);
-    if (planned.length > 0) tell(`removed ${planned.join(', ')} from the plan`);
-    if (!hook) return {};
+  await using runner = planOnly ? undefined : await openOrAttach(at);
+  const seen = readPlanText(paths.plan);
+  const before = loadPlan(paths.plan);
+  const unfinished = leaving(paths).filter(name => !before.machines.some(machine => machine.name === name));
+  const planned = [...new Set(names)].filter(name => !unfinished.includes(name));
+  const text = textWithout(seen, paths.plan, before, planned);
+  const inCluster = runner && (names.some(name => unfinished.includes(name)) || ranSteps(runner, names));
+  if (inCluster && before.machines.length - planned.length === 1) throw lastOne(names);
+  const hook = inCluster && hookOf(runner);
+  if (hook) replaceJson(leavingFile(paths), [...unfinished, ...planned]);
+  const plan = replacePlan(paths, seen, text);
+  if (planned.length > 0) tell(`removed ${planned.join(', ')} from the plan`);
+  if (!hook) return {};
 
-    runner.setPlan(plan);
-    const round = await run(runner, { what: [hook] }).catch(error => {
-      replacePlan(paths, text, seen);
-      throw error;
-    });
-    const refusal = obstacleIn(round);
-    if (refusal) {
-      const goesOn = round.stopped || round.results.some(({ outcome }) => outcome === 'lost');
-      if (goesOn || planned.length === 0) return { obstacle: refusal };
-      replacePlan(paths, text, seen);
-      return { obstacle: refusal, restored: true };
-    }
-    await runner.forget([...unfinished, ...planned]);
-    const obstacle = await inRounds(
-      runner,
-      () => runner.joining([]),
-      cells => run(runner, { what: [], cells }),
-    );
-    if (!obstacle) rmSync(leavingFile(paths));
-    return { obstacle };
-  } finally {
-    await runner?.close();
+  runner.setPlan(plan);
+  const round = await run(runner, { what: [hook] }).catch(error => {
+    replacePlan(paths, text, seen);
+    throw error;
+  });
+  const refusal = obstacleIn(round);
+  if (refusal) {
+    const goesOn = round.stopped || round.results.some(({ outcome }) => outcome === 'lost');
+    if (goesOn || planned.length === 0) return { obstacle: refusal };
+    replacePlan(paths, text, seen);
+    return { obstacle: refusal, restored: true };
   }
+  await runner.forget([...unfinished, ...planned]);
+  const obstacle = await inRounds(
+    runner,
+    () => runner.joining([]),
+    cells => run(runner, { what: [], cells }),
+  );
+  if (!obstacle) rmSync(leavingFile(paths));
+  return { obstacle };
 }
 
 /** Lists the machines whose removal has begun, because the plan no longer does. */
 const leavingFile = ({ install }: StatePaths): string => join(install, 'leaving.json');
 const leaving = (paths: StatePaths): string[] =>
   readJson(leavingFile(paths), z.array(z.string()), 'delete the file') ?? [];
-const noteLeaving = (paths: StatePaths, names: string[]): void =>
-  replaceFile(leavingFile(paths), JSON.stringify(names), 0o600);
 
 function replacePlan(paths: StatePaths, seen: string, text: string): Plan {
   savePlan(paths.plan, text, planDigest(seen));
   const plan = loadPlan(paths.plan);
-  renderState(plan, paths, { checkout: BOOK_FOLDER });
+  renderState(plan, paths);
   return plan;
 }
 

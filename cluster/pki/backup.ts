@@ -3,7 +3,7 @@ import { hash, X509Certificate } from 'node:crypto';
 import {
   existsSync,
   mkdirSync,
-  mkdtempSync,
+  mkdtempDisposableSync,
   readFileSync,
   realpathSync,
   renameSync,
@@ -169,25 +169,14 @@ async function write(paths: StatePaths, file: string, key: BackupKey): Promise<s
 
 /** tar reads the files through a tree of links, so each gets its usual name, and no secret is copied to the disk. */
 async function archiveOf(paths: StatePaths, names: string[]): Promise<Buffer> {
-  const tree = mkdtempSync(join(tmpdir(), 'kfs-backup-'));
-  try {
-    for (const name of names) {
-      mkdirSync(dirname(join(tree, name)), { recursive: true, mode: 0o700 });
-      symlinkSync(locate(paths, name), join(tree, name));
-    }
-    const top = new Set(names.map(name => name.split('/')[0]!));
-    return await run('tar', [
-      '--create',
-      '--file=-',
-      '--dereference',
-      '--hard-dereference',
-      '--directory',
-      tree,
-      ...top,
-    ]);
-  } finally {
-    rmSync(tree, { recursive: true });
+  using tree = mkdtempDisposableSync(join(tmpdir(), 'kfs-backup-'));
+  for (const name of names) {
+    mkdirSync(dirname(join(tree.path, name)), { recursive: true, mode: 0o700 });
+    symlinkSync(locate(paths, name), join(tree.path, name));
   }
+  const top = new Set(names.map(name => name.split('/')[0]!));
+  const follow = ['--dereference', '--hard-dereference'];
+  return await run('tar', ['--create', '--file=-', ...follow, '--directory', tree.path, ...top]);
 }
 
 function* notesOn(paths: StatePaths, { passphrase }: BackupKey): Iterable<string> {

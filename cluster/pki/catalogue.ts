@@ -7,12 +7,10 @@ import type { Plan, PlannedMachine, Role } from '../plan/plan.ts';
 import { DOOR, siteNames } from '../plan/sites.ts';
 import { type Authority, type Certificate, type Copy, type Entry, PARTS, type Secret } from './entry.ts';
 
-//#region lifetimes
 const YEAR = 365;
 const ROOT = { days: 20 * YEAR, bits: 4096 };
 const AUTHORITY = { days: 10 * YEAR, bits: 3072 };
 const LEAF = { days: 10 * YEAR, bits: 2048 };
-//#endregion
 
 /** The whole list, in an order in which everything comes after what it needs. */
 export function catalogue(plan: Plan): Entry[] {
@@ -31,7 +29,6 @@ export function catalogue(plan: Plan): Entry[] {
   return PARTS.flatMap(part => entries.filter(entry => entry.part === part));
 }
 
-//#region authorities
 function authorities(plan: Plan): Certificate[] {
   const named = (words: string) => ({ commonName: `${plan.name} ${words}`, organization: plan.name });
   const authority = (file: string, words: string, more: Given) =>
@@ -77,9 +74,7 @@ const KUBERNETES_NAMES = [
 
 /** How the API server calls the one server in the cluster that extends it. */
 const METRICS_SERVER = 'metrics-server.kube-system.svc';
-//#endregion
 
-//#region machines
 function certificatesOf(plan: Plan, machine: PlannedMachine): Certificate[] {
   const host = `${machine.name}.${plan.domain}`;
   const here = { names: [host, 'localhost'], addresses: [machine.address, '127.0.0.1'] };
@@ -127,9 +122,7 @@ function forMachine({ name, roles }: PlannedMachine) {
     services: folder('services', 'services', 'control', 'services/ca'),
   };
 }
-//#endregion
 
-//#region others
 const person = (name: string, organization: string) =>
   certificate('people', `people/${name}`, {
     issuer: 'kubernetes/ca',
@@ -170,9 +163,7 @@ const secrets = (): Secret[] => [
   { kind: 'secret', part: 'secrets', file: 'secrets/encryption-config.yaml', secret: 'encryption' },
   { kind: 'secret', part: 'secrets', file: 'secrets/bootstrap-token', secret: 'bootstrap-token' },
 ];
-//#endregion
 
-//#region sites
 /** What phones trust: the services CA once more, signed by itself, and limited to the domain. */
 const sitesAnchor = (plan: Plan) =>
   certificate('services', 'services/anchor', {
@@ -194,9 +185,7 @@ const sites = (plan: Plan) =>
     usages: ['server'],
     series: true,
   });
-//#endregion
 
-//#region copies
 /** For which role, in which folder of the machine, from where. */
 const COPIES: [Role | 'all', string, string][] = [
   ['etcd', 'etcd/ca.crt', 'etcd/ca.crt'],
@@ -221,7 +210,6 @@ const copiesFor = ({ name, roles }: PlannedMachine): Copy[] =>
     file: `machines/${name}/${to}`,
     from,
   }));
-//#endregion
 
 type Given = Partial<Certificate>;
 

@@ -28,7 +28,6 @@ export interface Stamp {
 const DAY_MS = 24 * 60 * 60 * 1000;
 const HOUR_MS = 60 * 60 * 1000;
 
-//#region stamp
 /** Never valid for longer than the authority that signs it. */
 export function newStamp(entry: Certificate, now: Date, signer?: string): Stamp {
   const end = new Date(now.getTime() + entry.days * DAY_MS);
@@ -49,9 +48,7 @@ export function newSerial(): string {
 
 /** X.509 knows no fractions of a second. */
 const whole = (date: Date): Date => new Date(Math.floor(date.getTime() / 1000) * 1000);
-//#endregion
 
-//#region issue
 /** PEM of a new certificate for this key. */
 export function issue(entry: Certificate, publicKey: string, signer: Signer, stamp: Stamp): string {
   const certificate = fill(entry, publicKey, signer.certificate, stamp);
@@ -78,9 +75,7 @@ function subject({ commonName, organization }: Certificate): forge.pki.Certifica
     ({ shortName, value, valueTagClass: forge.asn1.Type.UTF8 }) as unknown as forge.pki.CertificateField;
   return [...(organization ? [field('O', organization)] : []), field('CN', commonName)];
 }
-//#endregion
 
-//#region extensions
 function extensions({ authority, usages, names, addresses }: Certificate, signer: X509): object[] {
   const list: object[] = [
     { name: 'basicConstraints', critical: true, ...(authority && { cA: true, pathLenConstraint: authority.pathLength }) },
@@ -100,9 +95,7 @@ function extensions({ authority, usages, names, addresses }: Certificate, signer
   if (authority?.only) list.push(nameConstraints(authority.only));
   return list;
 }
-//#endregion
 
-//#region same
 /**
  * Is this certificate what the entry would be issued as today, apart from serial and dates? Compares what
  * is signed byte for byte, and the signature with the authority's key.
@@ -124,7 +117,6 @@ export function isAsPlanned(pem: string, entry: Certificate, publicKey: string, 
 /** Everything but the signature. */
 const signedPart = (certificate: X509): Buffer =>
   Buffer.from(forge.asn1.toDer(pki.getTBSCertificate(certificate)).getBytes(), 'binary');
-//#endregion
 
 /** PEM of the public half. */
 export const publicHalf = (privateKey: string): string =>

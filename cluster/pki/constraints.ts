@@ -4,7 +4,6 @@ import ipaddr from 'ipaddr.js';
 import forge from 'node-forge';
 import type { Authority } from './entry.ts';
 
-//#region constraints
 const { Class, Type, create } = forge.asn1;
 
 /**
@@ -33,4 +32,3 @@ function addressAndMask(range: string): string {
   const mask = ipaddr.IPv4.subnetMaskFromPrefixLength(bits);
   return String.fromCharCode(...address.toByteArray(), ...mask.toByteArray());
 }
-//#endregion

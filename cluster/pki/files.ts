@@ -37,7 +37,6 @@ export function readIf(path: string): string | undefined {
 export const locate = (paths: StatePaths, name: string): string =>
   name === 'cluster.yaml' ? paths.plan : join(paths.root, name);
 
-//#region write
 /** Makes the file unless it is there. Two programs that try at once agree: the second finds the first one's. */
 export function create(path: string, content: string | Buffer): void {
   finish(path, content, temporary => {
@@ -69,7 +68,6 @@ function finish(path: string, content: string | Buffer, take: (temporary: string
     if (existsSync(temporary)) rmSync(temporary);
   }
 }
-//#endregion
 
 /** Puts an error of the file system into words. Any other error is returned as it is. */
 export function unusable(path: string, cause: unknown, verb = 'use'): unknown {
@@ -123,7 +121,9 @@ export function filesBelow(folder: string, below = ''): string[] {
 /** Takes away every right of group and others, and what a killed run left half-written. */
 export function tidy(folder: string): { file: string; why: string }[] {
   if (has(folder) && !existsSync(folder)) throw brokenLink(folder);
-  const [drafts, files] = partition(filesBelow(folder), file => DRAFT.test(basename(file)));
+  const { drafts = [], files = [] } = Object.groupBy(filesBelow(folder), file =>
+    DRAFT.test(basename(file)) ? 'drafts' : 'files',
+  );
   const left = drafts.filter(file => !alive(Number(DRAFT.exec(basename(file))?.[1])));
   for (const file of left) rmSync(join(folder, file), { force: true });
   const folders = [...new Set(['.', ...files.flatMap(ancestors)])].filter(path =>
@@ -139,11 +139,6 @@ export function tidy(folder: string): { file: string; why: string }[] {
 
 /** Written, and not yet under its own name; by whom. */
 const DRAFT = /^\..*\.(\d+)\.part(?:\.pub)?$/;
-
-const partition = (items: string[], goesFirst: (item: string) => boolean): [string[], string[]] => [
-  items.filter(goesFirst),
-  items.filter(item => !goesFirst(item)),
-];
 
 /** False when there was nothing to change. */
 function narrow(path: string, mode: number): boolean {

@@ -72,6 +72,12 @@ test('only the asked part of the asked machine is made', () => {
   assert.ok(made.length > 0 && made.every(({ file }) => file.startsWith('machines/n2/etcd/')));
 });
 
+test('a name that is too long for X.509 is refused before the first key is made', () => {
+  const [state, plan] = [emptyState(), lab({ domain: `${'a'.repeat(60)}.internal` })];
+  assert.throws(() => init(plan, state), refused(/72 characters, but X\.509 allows only 64/));
+  assert.equal(existsSync(state.pki), false);
+});
+
 test('a part that needs an earlier one says which', () => {
   assert.throws(
     () => init(lab(), emptyState(), { parts: ['etcd'] }),

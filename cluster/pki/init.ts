@@ -7,7 +7,6 @@ import { KfsError } from '../../base/errors.ts';
 import type { StatePaths } from '../../runner/state.ts';
 import type { Plan } from '../plan/plan.ts';
 import { catalogue } from './catalogue.ts';
-import { assertCertifiable } from './certifiable.ts';
 import { certifiedKey, isAsPlanned, issue, newStamp, publicHalf } from './certificate.ts';
 import { type Certificate, type Copy, type Entry, PARTS, type Part, type Secret } from './entry.ts';
 import { create, readIf, replace, tidy } from './files.ts';
@@ -35,6 +34,8 @@ export interface Change {
   why: string;
 }
 
+const LONGEST_NAME = 64;
+
 interface Work {
   pki: string;
   due: boolean;
@@ -43,9 +44,8 @@ interface Work {
   changes: Change[];
 }
 
-//#region init
 export function init(plan: Plan, paths: StatePaths, options: Options = {}): Change[] {
-  assertCertifiable(plan);
+  for (const entry of catalogue(plan)) if (entry.kind === 'certificate') assertShortName(entry);
   const { parts = PARTS, machine, due = false, all = false, now = new Date() } = options;
   const work: Work = { pki: paths.pki, due, all, now, changes: tidy(paths.pki) };
   for (const entry of catalogue(plan)) {
@@ -55,14 +55,21 @@ export function init(plan: Plan, paths: StatePaths, options: Options = {}): Chan
   return work.changes;
 }
 
+/** Before the first key is made. The plan's own rules refuse all else that couldn't be certified. */
+function assertShortName({ commonName, file }: Certificate): void {
+  if (commonName.length <= LONGEST_NAME) return;
+  const what = `the name \`${commonName}\` in ${file}.crt has ${commonName.length} characters, but X.509 allows only ${LONGEST_NAME}`;
+  throw new KfsError('pki-refused', `kfs can't create certificates for this plan: ${what}`, {
+    next: "shorten the machine's name, the cluster's name, or the domain",
+  });
+}
+
 function make(work: Work, entry: Entry): void {
   if (entry.kind === 'certificate') makeCertificate(work, entry);
   else if (entry.kind === 'copy') makeCopy(work, entry);
   else makeSecret(work, entry);
 }
-//#endregion
 
-//#region certificate
 function makeCertificate(work: Work, entry: Certificate): void {
   const old = readIf(join(work.pki, `${entry.file}.crt`));
   const publicKey = publicKeyOf(work, entry, old);
@@ -99,9 +106,7 @@ function refuseEarly(entry: Certificate, notBefore: Date): never {
     next: "check this computer's clock with `date`. If it's right now, run `kfs pki renew`",
   });
 }
-//#endregion
 
-//#region keys
 /** Of the entry's own key, which is made if there is none; of its certificate when the key is kept elsewhere. */
 function publicKeyOf(work: Work, entry: Certificate, certificate?: string): string {
   const file = `${entry.keyOf ?? entry.file}.key`;
@@ -133,9 +138,7 @@ function signingKey(work: Work, authority: string, entry: Certificate, why: stri
     },
   );
 }
-//#endregion
 
-//#region others
 function makeCopy(work: Work, entry: Copy): void {
   const original = neededFor(work, entry.file, entry.from);
   const old = readIf(join(work.pki, entry.file));
@@ -167,4 +170,3 @@ function neededFor(work: Work, what: string, file: string): string {
     next: 'create everything with `kfs pki init`, or, if you keep this key elsewhere, restore it with `kfs pki restore`',
   });
 }
-//#endregion

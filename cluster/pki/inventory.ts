@@ -43,17 +43,9 @@ function summary(pkiDir: string, file: string, now: Date): CertificateSummary {
       isCa: certificate.ca,
     };
   } catch (error) {
-    const empty = {
-      subject: '',
-      issuer: '',
-      names: [],
-      usages: [],
-      notBefore: '',
-      notAfter: '',
-      daysLeft: 0,
-      serial: '',
-    };
-    return { file, ...empty, due: true, isCa: false, problem: (error as Error).message };
+    const texts = { subject: '', issuer: '', notBefore: '', notAfter: '', serial: '' };
+    const problem = (error as Error).message;
+    return { file, ...texts, names: [], usages: [], daysLeft: 0, due: true, isCa: false, problem };
   }
 }
 

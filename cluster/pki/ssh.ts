@@ -7,6 +7,7 @@ import { KfsError } from '../../base/errors.ts';
 import { installLine } from '../../base/host-packages.ts';
 import type { StatePaths } from '../../runner/state.ts';
 import type { Plan, PlannedMachine } from '../plan/plan.ts';
+import { namesOf } from '../plan/ssh.ts';
 import { create, has, readIf, replace } from './files.ts';
 
 /** Makes what is missing. */
@@ -87,28 +88,16 @@ function keygen(file: string, ...args: string[]): string {
  * about other hosts stay as they are.
  */
 function knownHosts(plan: Plan, paths: StatePaths, old: string): string {
-  const called = new Map(
-    plan.machines.map(machine => [
-      machine,
-      [machine.name, `${machine.name}.${plan.domain}`, machine.address],
-    ]),
-  );
-  const ours = new Set([...called.values()].flat());
-  const others = old.split('\n').filter(
-    line =>
-      line &&
-      !line
-        .split(' ')[0]!
-        .split(',')
-        .some(name => ours.has(name)),
-  );
-  const pinned = [...called].flatMap(([machine, names]) => {
-    const key = readIf(`${hostKey(paths, machine)}.pub`)
-      ?.split(' ')
-      .slice(0, 2)
-      .join(' ')
-      .trim();
-    return key ? [`${names.join(',')} ${key}`] : [];
+  const ours = new Set(plan.machines.flatMap(machine => namesOf(machine, plan)));
+  const isOurs = (line: string) =>
+    line
+      .split(' ')[0]!
+      .split(',')
+      .some(name => ours.has(name));
+  const others = old.split('\n').filter(line => line && !isOurs(line));
+  const pinned = plan.machines.flatMap(machine => {
+    const key = readIf(`${hostKey(paths, machine)}.pub`)?.match(/^\S+ \S+/)?.[0];
+    return key ? [`${namesOf(machine, plan).join(',')} ${key}`] : [];
   });
   return [...others, ...pinned].map(line => `${line}\n`).join('');
 }

@@ -4,20 +4,20 @@ import { defaultRoles, freeAddress, missingFlags, parseMachine, planFrom } from 
 import { composePlan } from './compose.ts';
 import { parsePlan } from './load.ts';
 import { planSchema } from './schema.ts';
+import { planIn } from './testing/parsed.ts';
 
 const MACHINE = { mac: '52:54:00:00:00:01', address: '192.0.2.21', disk: '/dev/sda' };
 
 test('a machine is read from one flag, lists by plus signs', () => {
-  assert.deepEqual(
-    parseMachine('name=n1,mac=52:54:00:00:00:01,disk=/dev/sda,data=/dev/sdb+/dev/sdc,roles=etcd+node'),
-    {
-      name: 'n1',
-      mac: '52:54:00:00:00:01',
-      disk: '/dev/sda',
-      data: ['/dev/sdb', '/dev/sdc'],
-      roles: ['etcd', 'node'],
-    },
+  const given = parseMachine(
+    'name=n1,mac=52:54:00:00:00:01,address=192.0.2.21,disk=/dev/sda,data=/dev/sdb+/dev/sdc,roles=etcd+node',
   );
+  assert.deepEqual(given, {
+    ...MACHINE,
+    name: 'n1',
+    data: ['/dev/sdb', '/dev/sdc'],
+    roles: ['etcd', 'node'],
+  });
 });
 
 test('a flag that is no machine says how to write one', () => {
@@ -65,48 +65,21 @@ test('few answers make a plan that nothing is wrong with, and its text reads bac
 });
 
 test('every answer reaches the file', () => {
-  const answers = {
-    name: 'lab',
-    domain: 'k.example.org',
-    subnet: '10.1.0.0/24',
-    router: '10.1.0.254',
-    workstation: '10.1.0.2',
-    dns: ['9.9.9.9'],
-    time: ['time.example.org'],
-    pods: '10.2.0.0/16',
-    services: '10.3.0.0/16',
-    apiName: 'kube.k.example.org',
-    apiAddress: '10.1.0.5',
-    mirrorPort: 8081,
-    sshUser: 'me',
-    sshKey: '/keys/with space',
-    machine: [
-      {
-        ...MACHINE,
-        address: '10.1.0.11',
-        disk: '/dev/disk/by-id/ata-x',
-        contents: 'erase' as const,
-        power: 'lab' as const,
-      },
-    ],
-  };
-  const { plan, issues } = parsePlan(composePlan(planFrom(answers)), 'cluster.yaml');
-  assert.deepEqual(issues, []);
-  assert.deepEqual(plan?.network, {
-    subnet: '10.1.0.0/24',
-    router: '10.1.0.254',
-    workstation: '10.1.0.2',
-    dns: ['9.9.9.9'],
-    time: ['time.example.org'],
+  const top = { name: 'lab', domain: 'k.example.org', pods: '10.2.0.0/16', services: '10.3.0.0/16' };
+  const servers = { dns: ['9.9.9.9'], time: ['time.example.org'] };
+  const network = { subnet: '192.0.2.0/24', router: '192.0.2.254', workstation: '192.0.2.2', ...servers };
+  const machine = { ...MACHINE, disk: '/dev/disk/by-id/ata-x', contents: 'erase', power: 'lab' } as const;
+  const written = planFrom({
+    ...{ ...top, ...network, machine: [machine] },
+    ...{ apiName: 'kube.k.example.org', apiAddress: '192.0.2.5', mirrorPort: 8081 },
+    ...{ sshUser: 'me', sshKey: '/keys/with space' },
   });
-  assert.deepEqual(plan?.api, { name: 'kube.k.example.org', address: '10.1.0.5' });
-  assert.deepEqual(
-    [plan?.name, plan?.domain, plan?.pods, plan?.services],
-    ['lab', 'k.example.org', '10.2.0.0/16', '10.3.0.0/16'],
-  );
-  assert.deepEqual(plan?.ssh, { user: 'me', key: '/keys/with space' });
-  const [machine] = plan?.machines ?? [];
-  assert.deepEqual([plan?.mirror.port, machine?.power, machine?.contents], [8081, 'lab', 'erase']);
+  assert.partialDeepStrictEqual(planIn(composePlan(written)), {
+    ...{ ...top, network, machines: [machine] },
+    api: { name: 'kube.k.example.org', address: '192.0.2.5' },
+    mirror: { port: 8081 },
+    ssh: { user: 'me', key: '/keys/with space' },
+  });
 });
 
 test('data disks can be none, and their names can contain signs', () => {

@@ -1,7 +1,7 @@
 /** From flags to a plan: what `kfs plan init` is told, and what it can work out itself. */
 import { networkInterfaces } from 'node:os';
 import { KfsError } from '../../base/errors.ts';
-import { contains, formatAddress, parseAddress, parseRange } from './addresses.ts';
+import { contains, formatAddress, formatRange, parseAddress, parseRange } from './addresses.ts';
 import { mac, normalMac } from './fields.ts';
 import type { PlanPath } from './issue.ts';
 import { ROLES, type Role, SYSTEM_DISK } from './plan.ts';
@@ -34,19 +34,7 @@ export interface Answers {
   machine?: GivenMachine[];
 }
 
-const MACHINE_KEYS = [
-  'name',
-  'mac',
-  'address',
-  'disk',
-  'contents',
-  'data',
-  'roles',
-  'power',
-  'console',
-  'report',
-  'erase',
-] as const;
+const MACHINE_KEYS = 'name mac address disk contents data roles power console report erase'.split(' ');
 
 const MACHINE_FORM =
   'name=n1,mac=52:54:00:00:00:01,address=192.168.1.21,disk=/dev/sda,data=/dev/sdb,roles=etcd+control';
@@ -178,9 +166,7 @@ export function ownSubnet(): string | undefined {
     .flatMap(list => list ?? [])
     .find(({ family, internal, cidr }) => family === 'IPv4' && !internal && cidr);
   const range = parseRange(found?.cidr);
-  return range && range.bits >= 16 && range.bits <= 29
-    ? `${formatAddress(range.first)}/${range.bits}`
-    : undefined;
+  return range && range.bits >= 16 && range.bits <= 29 ? formatRange(range) : undefined;
 }
 
 /** The highest that nobody in the plan has: routers give out lower ones first. */
@@ -193,25 +179,8 @@ export function freeAddress(subnet: string, taken: string[]): string {
   return '';
 }
 
-const FLAGS: Record<string, string> = {
-  name: '--name',
-  domain: '--domain',
-  'network.subnet': '--subnet',
-  'network.router': '--router',
-  'network.workstation': '--workstation',
-  'network.dns': '--dns',
-  'network.time': '--time',
-  pods: '--pods',
-  services: '--services',
-  'api.name': '--api-name',
-  'api.address': '--api-address',
-  'mirror.port': '--mirror-port',
-  'ssh.user': '--ssh-user',
-  'ssh.key': '--ssh-key',
-  backup: '--backup',
-  alerts: '--alerts',
-  'alerts.email': '--alerts-email',
-};
+/** A flag has the name of its field, such as `--api-name` for `api.name`, except these. */
+const FLAGS: Record<string, string> = { 'backup-target': 'backup', 'alerts-server': 'alerts' };
 
 /** The flag by which a field was answered, for messages about a plan that has no lines yet. */
 export function flagOf(path: PlanPath, plan: WrittenPlan): string {
@@ -219,5 +188,6 @@ export function flagOf(path: PlanPath, plan: WrittenPlan): string {
     const machine = plan.machines[Number(path[1])];
     return `--machine${machine ? ` ${machine.name}` : ''}${path[2] ? ` ${path[2]}=` : ''}`;
   }
-  return FLAGS[path.slice(0, 2).join('.')] ?? FLAGS[String(path[0])] ?? path.join('.');
+  const name = path[0] === 'network' ? String(path[1]) : path.slice(0, 2).join('-');
+  return `--${FLAGS[name] ?? name}`;
 }

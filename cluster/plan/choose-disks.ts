@@ -32,7 +32,6 @@ export type Use = 'system' | 'shared' | 'data';
 
 const GIB = 2 ** 30;
 
-//#region choose
 const isUpgradable = ({ size }: FoundDisk): boolean => size >= LIMITS.upgradableGiB * GIB;
 
 /** Why the disk can't serve this use, even if the reader names it. */
@@ -67,7 +66,6 @@ function dataDisks(system: FoundDisk, others: FoundDisk[]): string[] {
   const isTiny = total < LIMITS.upgradableGiB * GIB && total < system.size / 4;
   return isTiny && !unfit(system, 'shared') ? [SYSTEM_DISK] : data.map(({ path }) => path).sort();
 }
-//#endregion
 
 const deciding = (a: FoundDisk, b: FoundDisk) => CRITERIA.find(([, value]) => value(a) !== value(b));
 

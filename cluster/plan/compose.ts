@@ -15,15 +15,7 @@ type WrittenMachine = WrittenPlan['machines'][number];
 
 /** `parsePlan` of the result gives the same plan back, completed. */
 export function composePlan(plan: WrittenPlan): string {
-  return [
-    head(plan),
-    network(plan),
-    ranges(plan),
-    access(plan),
-    versions(plan),
-    safeguards(plan),
-    machines(plan),
-  ].join('\n');
+  return [head, network, ranges, access, versions, safeguards, machines].map(part => part(plan)).join('\n');
 }
 
 const head = (plan: WrittenPlan): string => `\

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { seeded } from '../../base/testing/seeded.ts';
 import { editMachines } from './edit-machines.ts';
 import { parsePlan } from './load.ts';
 import { ONE, THREE } from './testing/plans.ts';
@@ -16,12 +17,7 @@ const NEW = {
 };
 
 test('however the list is written, the other machines keep their values and comments', () => {
-  let seed = 7;
-  const below = (limit: number) => {
-    seed = (seed * 48271) % 2147483647;
-    return seed % limit;
-  };
-  const oneOf = <T>(...choices: T[]): T => choices[below(choices.length)]!;
+  const { below, oneOf } = seeded(7);
   for (let round = 0; round < 100; round++) {
     const flow = below(3) === 0;
     const pad = flow ? '  ' : oneOf('', '  ', '    ');

@@ -5,52 +5,50 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { shellQuote } from '../../base/shell-word.ts';
 import { assertNone } from '../../base/testing/assert-none.ts';
+import { setVariable } from '../../base/testing/environment.ts';
 import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { statePaths } from '../../runner/state.ts';
+import { ALL, testPlan } from '../testing/plan.ts';
 import { environmentFor, renderEnv } from './environment.ts';
-import { parsePlan } from './load.ts';
-import { ONE, replaced, THREE } from './testing/plans.ts';
+import { planIn } from './testing/parsed.ts';
+import { ONE, THREE } from './testing/plans.ts';
 import { VARIABLES } from './variables.ts';
 
-const plan = parsePlan(THREE, 'cluster.yaml').plan ?? assert.fail('the test plan is wrong');
+const plan = planIn(THREE);
 const paths = statePaths('/state');
-const options = { checkout: '/checkout', path: '/usr/bin:/bin' };
+const options = { checkout: '/checkout' };
 
 test('a step on a machine sees the cluster and the machine, and nothing of the workstation', () => {
   const env = environmentFor(plan, paths, 'n2', options);
-  assert.equal(env.KFS_MACHINE, 'n2');
-  assert.equal(env.KFS_ADDRESS, '192.0.2.22');
-  assert.equal(env.KFS_MAC, '52:54:00:00:00:02');
-  assert.equal(env.KFS_ROLES, 'etcd control storage node');
-  assert.equal(env.KFS_DATA_DISKS, '/dev/vdb');
-  assert.equal(env.KFS_FIRST, 'n1');
-  assert.equal(env.KFS_FIRST_ADDRESS, '192.0.2.21');
-  assert.equal(env.KFS_MACHINES, 'n1 n2 n3');
-  assert.equal(env.KFS_ETCD_ADDRESSES, '192.0.2.21 192.0.2.22 192.0.2.23');
-  assert.equal(env.KFS_ETCD_URLS, 'https://192.0.2.21:2379,https://192.0.2.22:2379,https://192.0.2.23:2379');
-  assert.equal(env.KFS_ETCD_SERVERS, 'https://192.0.2.22:2379');
-  assert.equal(env.KFS_CEPH_MONITORS, '[v2:192.0.2.21:3300],[v2:192.0.2.22:3300],[v2:192.0.2.23:3300]');
-  assert.equal(env.KFS_API_SERVICE_ADDRESS, '10.96.0.1');
-  assert.equal(env.KFS_CLUSTER_DNS, '10.96.0.10');
-  assert.equal(env.KFS_MIRROR, 'http://192.0.2.10:8080');
-  assert.equal(env.KFS_VERSION_LOCAL_PATH_PROVISIONER, '0.0.37');
+  assert.partialDeepStrictEqual(env, {
+    KFS_MACHINE: 'n2',
+    KFS_ADDRESS: '192.0.2.22',
+    KFS_MAC: '52:54:00:00:00:02',
+    KFS_ROLES: 'etcd control storage node',
+    KFS_DATA_DISKS: '/dev/vdb',
+    KFS_FIRST: 'n1',
+    KFS_FIRST_ADDRESS: '192.0.2.21',
+    KFS_MACHINES: 'n1 n2 n3',
+    KFS_ETCD_ADDRESSES: '192.0.2.21 192.0.2.22 192.0.2.23',
+    KFS_ETCD_URLS: 'https://192.0.2.21:2379,https://192.0.2.22:2379,https://192.0.2.23:2379',
+    KFS_ETCD_SERVERS: 'https://192.0.2.22:2379',
+    KFS_CEPH_MONITORS: '[v2:192.0.2.21:3300],[v2:192.0.2.22:3300],[v2:192.0.2.23:3300]',
+    KFS_API_SERVICE_ADDRESS: '10.96.0.1',
+    KFS_CLUSTER_DNS: '10.96.0.10',
+    KFS_MIRROR: 'http://192.0.2.10:8080',
+    KFS_VERSION_LOCAL_PATH_PROVISIONER: '0.0.37',
+  });
   assertNone(Object.keys(env), name => !name.startsWith('KFS_'));
   assert.equal(env.KFS_STATE, undefined);
 });
 
 test('an API server on a machine without a member of etcd is told of all members', () => {
-  const text = `${ONE}  - name: n2
-    mac: 52:54:00:00:00:02
-    address: 192.0.2.22
-    roles: [control]
-    disk: /dev/vda
-`;
-  const { plan, issues } = parsePlan(text, 'cluster.yaml');
-  assert.deepEqual(issues, []);
-  assert.equal(environmentFor(plan!, paths, 'n2', options).KFS_ETCD_SERVERS, 'https://192.0.2.21:2379');
+  const env = environmentFor(testPlan(ALL, ['control']), paths, 'n2');
+  assert.equal(env.KFS_ETCD_SERVERS, 'https://10.77.0.11:2379');
 });
 
-test('a step on the workstation sees folders and finds kfs, and no machine', () => {
+test('a step on the workstation sees folders and finds kfs, and no machine', t => {
+  setVariable(t, 'PATH', '/usr/bin:/bin');
   const env = environmentFor(plan, paths, 'workstation', options);
   assert.equal(env.KFS_PKI, '/state/pki');
   assert.equal(env.KFS_BOOK, '/checkout');
@@ -67,16 +65,8 @@ test('a step on the workstation for a machine sees both', () => {
 
 test('without a plan there is the workstation alone', () => {
   const env = environmentFor(null, paths, 'workstation', options);
-  assert.deepEqual(Object.keys(env), [
-    'KFS_HOME',
-    'KFS_STATE',
-    'KFS_PKI',
-    'KFS_PLAN',
-    'KFS_SSH_CONFIG',
-    'KFS_BOOK',
-    'KFS_BUILD_ALL',
-    'PATH',
-  ]);
+  const names = 'KFS_HOME KFS_STATE KFS_PKI KFS_PLAN KFS_SSH_CONFIG KFS_BOOK KFS_BUILD_ALL PATH';
+  assert.equal(Object.keys(env).join(' '), names);
   assert.throws(() => environmentFor(null, paths, 'n1', options), { code: 'plan-missing' });
   assert.throws(() => environmentFor(plan, paths, 'n9', options), { code: 'plan-invalid' });
 });
@@ -103,6 +93,7 @@ for (const shell of ['bash', 'dash', 'zsh']) {
   }, t => {
     const dir = tempFolder(t);
     const checkout = `${dir}/it's a [checkout]`;
+    setVariable(t, 'PATH', '/usr/bin:/bin');
     const env = {
       ...environmentFor(plan, statePaths(`${dir}/a b`), 'n1', { ...options, on: 'workstation', checkout }),
       KFS_NASTY: NASTY,
@@ -127,8 +118,6 @@ test('quoting leaves nothing for the shell to read', () => {
 });
 
 test('the tenth address follows the range of the plan', () => {
-  const other =
-    parsePlan(`${replaced(ONE, 'name: home', 'name: other')}services: 10.97.4.0/24\n`, 'f').plan ??
-    assert.fail();
+  const other = planIn(`${ONE}services: 10.97.4.0/24\n`);
   assert.equal(environmentFor(other, paths, 'n1', options).KFS_CLUSTER_DNS, '10.97.4.10');
 });

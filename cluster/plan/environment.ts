@@ -5,20 +5,19 @@ import { borrowedFolder } from '../../base/borrowed.ts';
 import { KfsError } from '../../base/errors.ts';
 import { shellQuote } from '../../base/shell-word.ts';
 import type { StatePaths } from '../../runner/state.ts';
+import { BOOK_FOLDER } from '../../runner/state.ts';
 import { renderNoProxy } from './no-proxy.ts';
 import type { Plan } from './plan.ts';
 import { CLUSTER_VARIABLES, MACHINE_VARIABLES, WORKSTATION_VARIABLES } from './variables.ts';
 
 export interface EnvironmentOptions {
   /** The folder with `kfs` in it: first on the workstation's PATH, and after it the state's `bin`. */
-  checkout: string;
+  checkout?: string;
   /**
    * Where the step runs. Default: where the subject is. `workstation` with a machine as subject is a step
    * `on="workstation" for="…"`: it sees the workstation's variables and the machine's.
    */
   on?: 'workstation' | 'machine';
-  /** PATH to put the checkout before; default: this process's. */
-  path?: string;
 }
 
 /**
@@ -29,7 +28,7 @@ export function environmentFor(
   plan: Plan | null,
   paths: StatePaths,
   subject: string,
-  options: EnvironmentOptions,
+  { checkout = BOOK_FOLDER, on = subject === 'workstation' ? subject : 'machine' }: EnvironmentOptions = {},
 ): Record<string, string> {
   const env: Record<string, string> = {};
   if (plan) for (const { name, value } of CLUSTER_VARIABLES) env[name] = value(plan);
@@ -37,13 +36,10 @@ export function environmentFor(
     const { machine, of } = machineOf(plan, subject);
     for (const { name, value } of MACHINE_VARIABLES) env[name] = value(machine, of);
   }
-  if ((options.on ?? (subject === 'workstation' ? 'workstation' : 'machine')) === 'machine') return env;
-  for (const { name, value } of WORKSTATION_VARIABLES)
-    env[name] = value({ paths, checkout: options.checkout });
-  const ours = [options.checkout, paths.bin];
-  const rest = (options.path ?? process.env.PATH ?? '')
-    .split(delimiter)
-    .filter(dir => dir && !ours.includes(dir));
+  if (on === 'machine') return env;
+  for (const { name, value } of WORKSTATION_VARIABLES) env[name] = value({ paths, checkout });
+  const ours = [checkout, paths.bin];
+  const rest = (process.env.PATH ?? '').split(delimiter).filter(dir => dir && !ours.includes(dir));
   env.PATH = [...ours, ...rest].join(delimiter);
   return env;
 }

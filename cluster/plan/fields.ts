@@ -24,6 +24,12 @@ export const isDomainName = (text: string): boolean =>
 
 const quoted = (value: unknown): string => `\`${String(value)}\``;
 
+/** The message for a refused value: the value, what is wrong with it, and what to do. */
+const refusing = (what: string, next: string, abort = false) => ({
+  error: ({ input }: { input?: unknown }) => say(`${quoted(input)} ${what}`, next),
+  abort,
+});
+
 /** A text whose pattern editors read in the JSON Schema; the rules after it give the messages. */
 const text = (pattern: RegExp) => z.string().meta({ pattern: pattern.source });
 
@@ -54,17 +60,12 @@ export const label = text(LABEL)
   .refine(isTextInYaml, inYaml);
 
 const NAME = /^[a-z0-9-]+(\.[a-z0-9-]+)+$/;
+const DOMAIN_FORM =
+  'use lowercase letters, digits, and hyphens, with dots between the parts, such as `kfs.home.arpa`';
 const FOUR = /^\d+(\.\d+){3}$/;
 
 export const domainName = text(NAME)
-  .refine(isDomainName, {
-    error: ({ input }) =>
-      say(
-        `${quoted(input)} is not a full DNS name`,
-        'use lowercase letters, digits, and hyphens, with dots between the parts, such as `kfs.home.arpa`',
-      ),
-    abort: true,
-  })
+  .refine(isDomainName, refusing('is not a full DNS name', DOMAIN_FORM, true))
   .refine(isTextInYaml, inYaml);
 
 export const address = text(FOUR).refine(text => parseAddress(text) !== undefined, {
@@ -84,13 +85,13 @@ export const range = text(/^\d+(\.\d+){3}\/\d+$/).superRefine((text, context) =>
   context.addIssue({ code: 'custom', message: say(what, next) });
 });
 
-export const span = text(/^\d+(\.\d+){3}-\d+(\.\d+){3}$/).refine(text => parseSpan(text) !== undefined, {
-  error: ({ input }) =>
-    say(
-      `${quoted(input)} isn't a first and a last address`,
-      'write them with a hyphen between them, such as `192.168.1.100-192.168.1.199`',
-    ),
-});
+export const span = text(/^\d+(\.\d+){3}-\d+(\.\d+){3}$/).refine(
+  text => parseSpan(text) !== undefined,
+  refusing(
+    "isn't a first and a last address",
+    'write them with a hyphen between them, such as `192.168.1.100-192.168.1.199`',
+  ),
+);
 
 /** `52-54-00-AB-CD-EF`, `5254.00ab.cdef` and the like become `52:54:00:ab:cd:ef`; other text stays. */
 export function normalMac(text: string): string {
@@ -153,26 +154,26 @@ export const dataDisk = text(/^(\/dev\/.+|system)$/).superRefine((text, context)
 });
 
 /** An address or a full DNS name. */
-export const host = z.string().refine(text => parseAddress(text) !== undefined || isDomainName(text), {
-  error: ({ input }) =>
-    say(
-      `${quoted(input)} can't be a time server`,
-      "write the server's address or full name, such as `time.example.org`",
-    ),
-});
+export const host = z
+  .string()
+  .refine(
+    text => parseAddress(text) !== undefined || isDomainName(text),
+    refusing("can't be a time server", "write the server's address or full name, such as `time.example.org`"),
+  );
 
-export const version = z.string().refine(text => /^\d+\.\d+\.\d+([-+.][0-9A-Za-z.+-]+)?$/.test(text), {
-  error: ({ input }) =>
-    say(`${quoted(input)} is not a version`, 'write three numbers, without a `v`, such as `1.37.2`'),
-});
+export const version = z
+  .string()
+  .refine(
+    text => /^\d+\.\d+\.\d+([-+.][0-9A-Za-z.+-]+)?$/.test(text),
+    refusing('is not a version', 'write three numbers, without a `v`, such as `1.37.2`'),
+  );
 
-export const user = z.string().refine(text => /^(?!null$)[a-z_][a-z0-9_-]{0,31}$/.test(text), {
-  error: ({ input }) =>
-    say(
-      `${quoted(input)} can't be the login user`,
-      'use a name with lowercase letters and digits, such as `core`',
-    ),
-});
+export const user = z
+  .string()
+  .refine(
+    text => /^(?!null$)[a-z_][a-z0-9_-]{0,31}$/.test(text),
+    refusing("can't be the login user", 'use a name with lowercase letters and digits, such as `core`'),
+  );
 
 /** No quotes, newlines or `%`: ssh_config can hold none of them safely in a path. */
 export const file = z
@@ -182,13 +183,10 @@ export const file = z
       say(`kfs can't find the home directory in ${quoted(input)}`, 'write the full path, or begin with `~/`'),
     abort: true,
   })
-  .refine(text => /^[^"'%\\\s$][^"%\\\n\r\0$]*$/.test(text), {
-    error: ({ input }) =>
-      say(
-        `${quoted(input)} can't be used as a file name here`,
-        'name a file without quotes, `%`, `$`, or backslashes',
-      ),
-  });
+  .refine(
+    text => /^[^"'%\\\s$][^"%\\\n\r\0$]*$/.test(text),
+    refusing("can't be used as a file name here", 'name a file without quotes, `%`, `$`, or backslashes'),
+  );
 
 const anHour = say("that isn't an hour of the day", 'write a number from 0 to 23');
 

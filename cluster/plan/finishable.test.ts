@@ -1,25 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { statePaths } from '../../runner/state.ts';
-import { parseMachine, planFrom } from './answers.ts';
-import { composePlan } from './compose.ts';
 import { environmentFor } from './environment.ts';
 import { parseFinishablePlan } from './finishable.ts';
 import { parsePlan } from './load.ts';
-
-const planWith = (keys: string) =>
-  composePlan(
-    planFrom({
-      subnet: '10.77.0.0/24',
-      workstation: '10.77.0.2',
-      machine: [parseMachine(`mac=52:54:00:00:00:01,address=10.77.0.11,disk=/dev/sda,${keys}`)],
-    }),
-  );
+import { initText } from './testing/parsed.ts';
 
 const variables = (keys: string) =>
-  environmentFor(parseFinishablePlan(planWith(keys), 'plan').plan!, statePaths('/state'), 'n1', {
-    checkout: '/book',
-  });
+  environmentFor(parseFinishablePlan(initText(keys), 'plan').plan!, statePaths('/state'), 'n1');
 
 test('a first machine with one disk shares it with Ceph', () => {
   assert.equal(variables('').KFS_DATA_DISKS, '/dev/disk/by-partlabel/osd');
@@ -30,8 +18,8 @@ test('a first machine with one disk shares it with Ceph', () => {
 });
 
 test('a plan without Ceph fails its check, and still loads', () => {
-  assert.match(parseFinishablePlan(planWith('data=none'), 'plan').issues[0]!.what, /can't get past Ceph/);
-  assert.ok(parsePlan(planWith('data=none'), 'plan').plan);
+  assert.match(parseFinishablePlan(initText('data=none'), 'plan').issues[0]!.what, /can't get past Ceph/);
+  assert.ok(parsePlan(initText('data=none'), 'plan').plan);
 });
 
 test('a real machine has a serial console only if the plan names one', () => {

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { subjectsOf } from '../../runner/plan.ts';
 import type { PlanRules } from '../../runner/plan-rules.ts';
 import type { Runner } from '../../runner/run/runner.ts';
-import { BOOK_FOLDER } from '../../runner/state.ts';
 import { FEATURES } from '../features/all.ts';
 import { assertOwnPlan } from '../state/machines.ts';
 import { environmentFor } from './environment.ts';
@@ -26,7 +25,7 @@ export const CLUSTER_RULES: PlanRules<Plan> = {
   ),
   load: paths => loadPlanIfAny(paths.plan),
   environment(plan, paths, subject, on) {
-    const env = environmentFor(plan, paths, subject, { checkout: BOOK_FOLDER, on });
+    const env = environmentFor(plan, paths, subject, { on });
     return on === 'workstation' ? { ...env, ...noProxyFor(env, process.env) } : env;
   },
   contentsOf,
@@ -45,5 +44,5 @@ export const CLUSTER_RULES: PlanRules<Plan> = {
   },
   sshConfig: paths => paths.sshConfig,
   assertUsable: (plan, paths) => assertOwnPlan(paths, plan),
-  render: (plan, paths) => renderState(plan, paths, { checkout: BOOK_FOLDER }),
+  render: renderState,
 };

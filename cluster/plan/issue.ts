@@ -12,18 +12,14 @@ export class PlanError extends KfsError {
   readonly issues: PlanIssue[];
 
   constructor(file: string, issues: PlanIssue[]) {
-    const [only, ...others] = issues;
-    if (only && others.length === 0) {
-      super('plan-invalid', only.what, { place: only.place, next: only.next });
-    } else {
-      super(
-        'plan-invalid',
-        `${file}: ${issues.length} problems in the plan${issues.length > SHOWN ? `, of which these are the first ${SHOWN}` : ''}\n${issues.slice(0, SHOWN).map(formatIssue).join('\n')}`,
-        {
-          next: 'correct the file, then check it again with `kfs plan check`',
-        },
-      );
-    }
+    const only = issues.length === 1 ? issues[0] : undefined;
+    const cut = issues.length > SHOWN ? `, of which these are the first ${SHOWN}` : '';
+    const lines = [
+      `${file}: ${issues.length} problems in the plan${cut}`,
+      ...issues.slice(0, SHOWN).map(formatIssue),
+    ];
+    const next = 'correct the file, then check it again with `kfs plan check`';
+    super('plan-invalid', only?.what ?? lines.join('\n'), only ?? { next });
     this.issues = issues;
   }
 }

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { formatError, KfsError } from '../../base/errors.ts';
+import { formatError } from '../../base/errors.ts';
 import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { loadPlan, loadPlanIfAny, PlanError, parsePlan } from './load.ts';
 import { ONE, replaced, THREE } from './testing/plans.ts';
@@ -51,6 +51,12 @@ const SHAPE: [from: string, to: string, finding: string][] = [
   ['    disk: /dev/vda\n', '', '9:5: `machines[0].disk` is missing'],
   ['  router:', '  ruoter:', '4:3: there is no field `ruoter` in `network`'],
   ['name: home', 'name: My_Home', '1:7: `My_Home` is not a DNS label'],
+  ['name: n1', 'name: n_1', '9:11: `n_1` is not a DNS label'],
+  ['api:', 'api:\n  name: 10.0.0.1', '7:9: `10.0.0.1` is not a full DNS name'],
+  ['api:', 'api:\n  name: "*.kfs.home.arpa"', '7:9: `*.kfs.home.arpa` is not a full DNS name'],
+  [...adding('domain: "*.home.arpa"'), '2:9: `*.home.arpa` is not a full DNS name'],
+  [...adding('domain: home'), '2:9: `home` is not a full DNS name'],
+  ['machines:', 'machines: []\nformer:', '8:11: the plan has no machine'],
   ['192.0.2.21', '192.0.2.321', '11:14: `192.0.2.321` is not an IPv4 address'],
   ['192.0.2.0/24', '192.0.2.7/24', "3:11: `192.0.2.7/24` doesn't start with the first address of the range"],
   ['192.0.2.0/24', '192.0.2.0', '3:11: `192.0.2.0` is not an IPv4 range'],
@@ -154,15 +160,8 @@ test('loadPlan throws all issues with their places and the next action', t => {
 
 test('a plan that is not there is plan-missing, one that cannot be read is not', t => {
   const dir = tempFolder(t);
-  const codeOf = (file: string) => {
-    try {
-      return loadPlan(file);
-    } catch (error) {
-      return error instanceof KfsError && error.code;
-    }
-  };
-  assert.equal(codeOf(join(dir, 'none.yaml')), 'plan-missing');
-  assert.equal(codeOf(dir), 'state-broken');
+  assert.throws(() => loadPlan(join(dir, 'none.yaml')), { code: 'plan-missing' });
+  assert.throws(() => loadPlan(dir), { code: 'state-broken' });
   assert.equal(loadPlanIfAny(join(dir, 'none.yaml')), null);
   assert.throws(() => loadPlanIfAny(dir));
 });

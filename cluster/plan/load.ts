@@ -134,13 +134,9 @@ const brokenPaths = (issues: z.core.$ZodIssue[]): PlanPath[] =>
 /** What is left of the data without the values whose form is wrong, so that their sense is not judged. */
 function withoutBroken(data: unknown, paths: PlanPath[]): Draft {
   const root = { whole: structuredClone(data) };
-  for (const path of paths) {
-    const full = ['whole', ...path];
-    const holder = full
-      .slice(0, -1)
-      .reduce<unknown>((at, step) => (at as Record<string, unknown> | undefined)?.[step], root);
-    if (holder && typeof holder === 'object')
-      (holder as Record<string, unknown>)[String(full.at(-1))] = undefined;
+  for (const path of paths.map(path => ['whole', ...path])) {
+    const holder = valueAt(root, path.slice(0, -1));
+    if (holder && typeof holder === 'object') Reflect.set(holder, path.at(-1)!, undefined);
   }
   return { ...RANGE_DEFAULTS, ...(root.whole as Draft | undefined) };
 }

@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parsePlan } from './load.ts';
+import { ALL, testPlan } from '../testing/plan.ts';
 import { nextMachines, singleMemberAdvice } from './next-machines.ts';
-import type { Plan } from './plan.ts';
+import { planIn } from './testing/parsed.ts';
 import { ONE, replaced, THREE } from './testing/plans.ts';
 
-const plan = (text: string): Plan => parsePlan(text, 'cluster.yaml').plan ?? assert.fail();
-const LAB = plan(`${ONE}    power: lab\n`);
+const LAB = planIn(`${ONE}    power: lab\n`);
 const MAC = { mac: '52-54-00-00-00-09' };
 
 test('two machines more hold everything that the first one holds', () => {
@@ -24,44 +23,43 @@ test('two machines more hold everything that the first one holds', () => {
 
 test('a second machine alone, and a fourth, have no vote', () => {
   assert.deepEqual(nextMachines(LAB, [{}])[0]?.roles, ['storage', 'node']);
-  assert.deepEqual(nextMachines(plan(THREE), [MAC])[0]?.roles, ['storage', 'node']);
-  assert.deepEqual(nextMachines(plan(THREE), [{ ...MAC, data: [] }])[0]?.roles, ['node']);
+  assert.deepEqual(nextMachines(planIn(THREE), [MAC])[0]?.roles, ['storage', 'node']);
+  assert.deepEqual(nextMachines(planIn(THREE), [{ ...MAC, data: [] }])[0]?.roles, ['node']);
 });
 
 test('one machine more than two does not make an even number of members', () => {
-  const second = ONE.slice(ONE.indexOf('  - name'))
-    .replace(/\[etcd.*\]/, '[node]')
-    .replaceAll('1\n', '2\n');
-  const two = plan(ONE + second.replace('name: n1', 'name: n2'));
+  const two = testPlan(ALL, ['node']);
   assert.deepEqual(nextMachines(two, [MAC])[0]?.roles, ['storage', 'node']);
   assert.deepEqual(nextMachines(two, [MAC, MAC])[0]?.roles, ['etcd', 'control', 'storage', 'node']);
 });
 
 test('an address that something else has is left out', () => {
-  const api = plan(replaced(ONE, '192.0.2.20', '192.0.2.22'));
+  const api = planIn(replaced(ONE, '192.0.2.20', '192.0.2.22'));
   assert.equal(nextMachines(api, [MAC])[0]?.address, '192.0.2.23');
 });
 
 test('what is said of a machine holds', () => {
-  const [machine] = nextMachines(plan(ONE), [{ ...MAC, name: 'big', disk: '/dev/nvme0n1', roles: ['node'] }]);
+  const [machine] = nextMachines(planIn(ONE), [
+    { ...MAC, name: 'big', disk: '/dev/nvme0n1', roles: ['node'] },
+  ]);
   assert.deepEqual([machine?.name, machine?.disk, machine?.roles], ['big', '/dev/nvme0n1', ['node']]);
   assert.equal(machine?.mac, '52:54:00:00:00:09');
 });
 
 test('what only the machine can tell is asked for', () => {
-  assert.throws(() => nextMachines(plan(ONE), [{}]), { code: 'usage', message: /MAC address/ });
-  const own = plan(replaced(ONE, 'disk: /dev/vda', 'disk: /dev/disk/by-id/ata-X_1'));
+  assert.throws(() => nextMachines(planIn(ONE), [{}]), { code: 'usage', message: /MAC address/ });
+  const own = planIn(replaced(ONE, 'disk: /dev/vda', 'disk: /dev/disk/by-id/ata-X_1'));
   assert.throws(() => nextMachines(own, [MAC]), { code: 'usage', message: /ata-X_1/ });
 });
 
 test('the range for other devices and the time server are left out', () => {
   const text = replaced(ONE, 'api:', '  devices: 192.0.2.22-192.0.2.99\n  time: [192.0.2.100]\napi:');
-  assert.equal(nextMachines(plan(text), [MAC])[0]?.address, '192.0.2.101');
+  assert.equal(nextMachines(planIn(text), [MAC])[0]?.address, '192.0.2.101');
 });
 
 test('a reserved address is left out', () => {
   const nas = '  reservations: [{ name: nas, mac: 02:00:00:00:00:09, address: 192.0.2.22 }]\napi:';
-  assert.equal(nextMachines(plan(replaced(ONE, 'api:', nas)), [MAC])[0]?.address, '192.0.2.23');
+  assert.equal(nextMachines(planIn(replaced(ONE, 'api:', nas)), [MAC])[0]?.address, '192.0.2.23');
 });
 
 test('what a later machine of the same command asks for is left to it', () => {
@@ -82,16 +80,16 @@ test('a name keeps its leading zeros', () => {
     n99: 'n100',
     attic: 'n2',
   }))
-    assert.equal(nextMachines(plan(replaced(ONE, 'n1', last)), [MAC])[0]?.name, next);
+    assert.equal(nextMachines(planIn(replaced(ONE, 'n1', last)), [MAC])[0]?.name, next);
 });
 
 test('a machine without the role storage inherits no data disk', () => {
   for (const text of [ONE, replaced(ONE, '/dev/vdb', '/dev/disk/by-id/ata-X_1')])
-    assert.deepEqual(nextMachines(plan(text), [{ ...MAC, roles: ['node'] }])[0]?.data, []);
+    assert.deepEqual(nextMachines(planIn(text), [{ ...MAC, roles: ['node'] }])[0]?.data, []);
 });
 
 test('several machines with one member of etcd get advice', () => {
-  const three = plan(THREE);
+  const three = planIn(THREE);
   assert.equal(singleMemberAdvice(three), undefined);
   assert.equal(singleMemberAdvice(LAB), undefined);
   for (const machine of three.machines.slice(1)) machine.roles = ['node'];

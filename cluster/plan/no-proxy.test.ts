@@ -3,13 +3,11 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { statePaths } from '../../runner/state.ts';
 import { environmentFor, renderEnv } from './environment.ts';
-import { parsePlan } from './load.ts';
 import { noProxyFor } from './no-proxy.ts';
+import { planIn } from './testing/parsed.ts';
 import { ONE } from './testing/plans.ts';
 
-const step = environmentFor(parsePlan(ONE, 'c').plan!, statePaths('/state'), 'workstation', {
-  checkout: '/book',
-});
+const step = environmentFor(planIn(ONE), statePaths('/state'), 'workstation');
 const DIRECT =
   'localhost,127.0.0.1,::1,kfs.home.arpa,n1,192.0.2.0/24,10.244.0.0/16,10.96.0.0/16,192.0.2.10,192.0.2.20,192.0.2.21';
 

@@ -6,20 +6,16 @@ import { replaceFile } from '../../base/replace-file.ts';
 import type { StatePaths } from '../../runner/state.ts';
 import { environmentFor, renderEnv } from './environment.ts';
 import type { Plan } from './plan.ts';
-import { renderSshConfig, type SshOptions } from './ssh.ts';
-
-export interface RenderOptions extends SshOptions {
-  checkout: string;
-}
+import { renderSshConfig } from './ssh.ts';
 
 /** Files that were changed, none when all of them were as they should be. */
-export function renderState(plan: Plan | null, paths: StatePaths, options: RenderOptions): string[] {
+export function renderState(plan: Plan | null, paths: StatePaths): string[] {
   try {
     for (const dir of [paths.root, dirname(paths.sshConfig), paths.work])
       mkdirSync(dir, { recursive: true, mode: 0o700 });
     const files: [string, string][] = [
-      [paths.env, clusterEnv(plan, paths, options.checkout)],
-      [paths.sshConfig, renderSshConfig(plan, paths, options)],
+      [paths.env, HEADER + renderEnv(environmentFor(plan, paths, 'workstation'))],
+      [paths.sshConfig, renderSshConfig(plan, paths)],
     ];
     return files.flatMap(([file, text]) => (writeChanged(file, text) ? [file] : []));
   } catch (error) {
@@ -37,9 +33,6 @@ export function renderState(plan: Plan | null, paths: StatePaths, options: Rende
 const HEADER = `# What steps on the workstation see. Rendered from the plan by kfs: change the plan, not this file.
 # To run steps by hand, start bash and source it:  . cluster.env
 `;
-
-const clusterEnv = (plan: Plan | null, paths: StatePaths, checkout: string): string =>
-  HEADER + renderEnv(environmentFor(plan, paths, 'workstation', { checkout }));
 
 function writeChanged(file: string, text: string): boolean {
   if (readOr(file) !== text) {

@@ -1,24 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Answers, parseMachine, planFrom } from './answers.ts';
-import { composePlan } from './compose.ts';
+import type { Answers } from './answers.ts';
 import { editPlan } from './edit.ts';
 import { parsePlan } from './load.ts';
 import { undecidedIn } from './safeguards.ts';
+import { initText, planIn } from './testing/parsed.ts';
 
 const FILE = '/nowhere/cluster.yaml';
 const TARGET = 'sftp:me@nas.example.org:/backups';
 
-const textOf = (answers: Answers) =>
-  composePlan(
-    planFrom({
-      ...{ subnet: '10.77.0.0/24', workstation: '10.77.0.2' },
-      machine: [parseMachine('mac=52:54:00:77:00:11,address=10.77.0.11,disk=/dev/sda')],
-      ...answers,
-    }),
-  );
-
-const planOf = (answers: Answers) => parsePlan(textOf(answers), FILE).plan!;
+const planOf = (answers: Answers) => planIn(initText('', answers));
 
 test('a new plan has the answers about backups and alerts, or is undecided', () => {
   assert.deepEqual(undecidedIn(planOf({ backup: '' })), ['backup', 'alerts']);
@@ -36,7 +27,7 @@ test('a new plan has the answers about backups and alerts, or is undecided', () 
 });
 
 test('another word than none is refused, with the right one', () => {
-  const { issues } = parsePlan(`${textOf({})}backup: no\n`, FILE);
+  const { issues } = parsePlan(`${initText()}backup: no\n`, FILE);
   assert.match(issues[0]!.next, /`backup: none`/);
 });
 
@@ -45,7 +36,7 @@ test('the form and the lab can put a target in place of none', () => {
     { path: ['backup', 'target'], value: TARGET },
     { path: ['backup'], value: { target: TARGET } },
   ]) {
-    const { plan } = editPlan(textOf({ backup: 'none' }), [edit], FILE);
+    const { plan } = editPlan(initText('', { backup: 'none' }), [edit], FILE);
     assert.deepEqual([plan?.backup?.target, plan?.declined], [TARGET, undefined]);
   }
 });

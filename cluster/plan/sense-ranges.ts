@@ -50,13 +50,8 @@ type SizeRule = (range: Range, machines: number, draft: Draft) => Omit<Finding, 
 
 const SIZE_RULES: Record<string, SizeRule> = {
   'network.subnet': (range, machines, draft) => {
-    const needed =
-      machines +
-      new Set(
-        holders(draft)
-          .filter(holder => !holder.machine)
-          .map(({ address }) => address),
-      ).size;
+    const others = holders(draft).filter(holder => !holder.machine);
+    const needed = machines + new Set(others.map(({ address }) => address)).size;
     const usable = range.bits > 30 ? sizeOf(range) : sizeOf(range) - 2;
     if (usable >= needed) return undefined;
     const what = `the subnet ${formatRange(range)} has room for ${usable} addresses, but ${machines} machines, the router, the workstation, and the API need up to ${needed}`;

@@ -36,36 +36,25 @@ function wrongType(source: Source, path: PlanPath, finding: Finding & { code: 'i
   const place = placeOf(source, path);
   const name = formatPath(path);
   const about = fieldSchema(path)?.description;
+  const issue = (what: string, next: string) => ({ path, place, what, next });
   if (path.length === 0) {
     const { contents, comment, commentBefore } = source.document;
     const next = contents || comment || commentBefore ? 'move the file away, then ' : '';
-    return {
-      path,
-      place,
-      what: 'there is no plan in this file',
-      next: `${next}create a plan with \`kfs plan init\``,
-    };
+    return issue('there is no plan in this file', `${next}create a plan with \`kfs plan init\``);
   }
-  if (value === undefined) {
-    return { path, place, what: `\`${name}\` is missing`, next: about ? `add it: ${about}` : 'add it' };
-  }
+  if (value === undefined) return issue(`\`${name}\` is missing`, about ? `add it: ${about}` : 'add it');
   if (finding.expected === 'string' && typeof value === 'number') {
     const next =
       path.at(-1) === 'name' || path.at(-1) === 'domain'
         ? "choose a name that isn't a number, such as `n1`"
         : 'put it in quotes';
-    return { path, place, what: `\`${name}\` is read as a number`, next };
+    return issue(`\`${name}\` is read as a number`, next);
   }
   const isQuoted = typeof value === 'string' && /^\d+$/.test(value);
   if (isQuoted && (finding.expected === 'int' || finding.expected === 'number'))
-    return {
-      path,
-      place,
-      what: `\`${name}\` is text, because it's in quotes`,
-      next: `write ${value} without quotes`,
-    };
+    return issue(`\`${name}\` is text, because it's in quotes`, `write ${value} without quotes`);
   const what = `\`${name}\` is ${nameOf(value)}, but it must be ${EXPECTED[finding.expected] ?? finding.expected}`;
-  return { path, place, what, next: about ?? '`kfs plan schema` describes all fields' };
+  return issue(what, about ?? '`kfs plan schema` describes all fields');
 }
 
 const EXPECTED: Record<string, string> = {

@@ -26,12 +26,16 @@ export function renderSshConfig(plan: Plan | null, paths: StatePaths, options: S
     '# ssh takes the first value it finds for an option, so what stands first cannot be overruled.',
     ...ours,
     '',
-    '# Your own settings, where nothing above has spoken.',
-    'Match all',
-    `  Include ${includable(options.userConfig ?? '~/.ssh/config')}`,
+    ...included('Your own settings, where nothing above has spoken.', options.userConfig ?? '~/.ssh/config'),
     '',
   ].join('\n');
 }
+
+const included = (comment: string, file: string) => [
+  `# ${comment}`,
+  'Match all',
+  `  Include ${includable(file)}`,
+];
 
 function machineBlocks(plan: Plan, paths: StatePaths, options: SshOptions): string[] {
   const all = plan.machines.flatMap(machine => namesOf(machine, plan));
@@ -47,14 +51,7 @@ function machineBlocks(plan: Plan, paths: StatePaths, options: SshOptions): stri
     ...each('HostKeyAlias', machine => machine.name),
     `Host ${all.join(' ')}`,
     ...trust(plan, paths),
-    ...(way
-      ? [
-          '',
-          '# `ssh.config` of the plan: how the machines are reached.',
-          'Match all',
-          `  Include ${includable(way)}`,
-        ]
-      : []),
+    ...(way ? ['', ...included('`ssh.config` of the plan: how the machines are reached.', way)] : []),
     '',
     '# Where they are, and how a connection is kept.',
     ...each('HostName', machine => machine.address),
@@ -63,10 +60,10 @@ function machineBlocks(plan: Plan, paths: StatePaths, options: SshOptions): stri
   ];
 }
 
-const namesOf = (machine: PlannedMachine, plan: Plan): string[] => [
-  machine.name,
-  `${machine.name}.${plan.domain}`,
-  machine.address,
+export const namesOf = ({ name, address }: PlannedMachine, { domain }: Plan) => [
+  name,
+  `${name}.${domain}`,
+  address,
 ];
 
 const trust = (plan: Plan, paths: StatePaths): string[] => [

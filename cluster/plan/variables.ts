@@ -62,6 +62,10 @@ function oncePerPlan(row: ClusterVariable): ClusterVariable {
   return row.contents === 'build' ? row : { ...row, value };
 }
 
+/** Has an item for each of some machines. */
+const list = (name: string, meaning: string, items: (plan: Plan) => string[], separator = ' ') =>
+  variable(name, meaning, plan => items(plan).join(separator), 'machines');
+
 export const CLUSTER_VARIABLES: ClusterVariable[] = [
   variable('KFS_CLUSTER', "the cluster's name", plan => plan.name),
   variable('KFS_DOMAIN', 'the DNS domain of the machines and of the API', plan => plan.domain),
@@ -92,52 +96,30 @@ export const CLUSTER_VARIABLES: ClusterVariable[] = [
     subjectsOf(plan, 'first').join(''),
   ),
   variable('KFS_FIRST_ADDRESS', 'its address', plan => addressesOf(plan, 'first').join('')),
-  variable(
-    'KFS_MACHINES',
-    'names of all machines, a list',
-    plan => subjectsOf(plan, 'all').join(' '),
-    'machines',
-  ),
-  variable(
-    'KFS_ADDRESSES',
-    'their addresses, in the same order',
-    plan => addressesOf(plan, 'all').join(' '),
-    'machines',
-  ),
-  variable(
+  list('KFS_MACHINES', 'names of all machines, a list', plan => subjectsOf(plan, 'all')),
+  list('KFS_ADDRESSES', 'their addresses, in the same order', plan => addressesOf(plan, 'all')),
+  list(
     'KFS_ADDRESSES_CSV',
     'the same addresses, separated by commas',
-    plan => addressesOf(plan, 'all').join(', '),
-    'machines',
+    plan => addressesOf(plan, 'all'),
+    ', ',
   ),
   ...ROLES.flatMap(role => [
-    variable(
-      `KFS_${role.toUpperCase()}_MACHINES`,
-      `names of the machines ${ROLE_WORDS[role]}, a list`,
-      plan => subjectsOf(plan, role).join(' '),
-      'machines',
+    list(`KFS_${role.toUpperCase()}_MACHINES`, `names of the machines ${ROLE_WORDS[role]}, a list`, plan =>
+      subjectsOf(plan, role),
     ),
-    variable(
-      `KFS_${role.toUpperCase()}_ADDRESSES`,
-      'their addresses, in the same order',
-      plan => addressesOf(plan, role).join(' '),
-      'machines',
+    list(`KFS_${role.toUpperCase()}_ADDRESSES`, 'their addresses, in the same order', plan =>
+      addressesOf(plan, role),
     ),
   ]),
-  variable(
-    'KFS_ETCD_URLS',
-    'the URLs of all etcd members, separated by commas',
-    plan => etcdUrls(addressesOf(plan, 'etcd')),
-    'machines',
-  ),
-  variable(
+  list('KFS_ETCD_URLS', 'the URLs of all etcd members, separated by commas', plan => [
+    etcdUrls(addressesOf(plan, 'etcd')),
+  ]),
+  list(
     'KFS_CEPH_MONITORS',
     "the addresses of Ceph's monitors, in the format of its configuration: the machines with the role etcd",
-    plan =>
-      addressesOf(plan, 'etcd')
-        .map(address => `[v2:${address}:3300]`)
-        .join(','),
-    'machines',
+    plan => addressesOf(plan, 'etcd').map(address => `[v2:${address}:3300]`),
+    ',',
   ),
   variable(
     'KFS_CEPH_COPIES',
@@ -197,31 +179,18 @@ export const MACHINE_VARIABLES = [
   ),
 ];
 
+const location = (name: string, meaning: string, key: keyof StatePaths) =>
+  workstation(name, meaning, ({ paths }) => paths[key], 'location');
+
 export const WORKSTATION_VARIABLES = [
-  workstation(
-    'KFS_HOME',
-    'the directory in which steps for the workstation run',
-    ({ paths }) => paths.work,
-    'location',
-  ),
-  workstation(
-    'KFS_STATE',
-    'the directory in which the runner keeps its state',
-    ({ paths }) => paths.root,
-    'location',
-  ),
-  workstation(
-    'KFS_PKI',
-    'the directory with the keys and certificates',
-    ({ paths }) => paths.pki,
-    'location',
-  ),
-  workstation('KFS_PLAN', "the plan's file", ({ paths }) => paths.plan, 'location'),
-  workstation(
+  location('KFS_HOME', 'the directory in which steps for the workstation run', 'work'),
+  location('KFS_STATE', 'the directory in which the runner keeps its state', 'root'),
+  location('KFS_PKI', 'the directory with the keys and certificates', 'pki'),
+  location('KFS_PLAN', "the plan's file", 'plan'),
+  location(
     'KFS_SSH_CONFIG',
     "the ssh configuration with the machines' names and keys, for `ssh -F`",
-    ({ paths }) => paths.sshConfig,
-    'location',
+    'sshConfig',
   ),
   workstation(
     'KFS_BOOK',

@@ -69,14 +69,8 @@ export class PlanService {
 
   /** Null removes a field: what was allowed for the former disk must not hold for this one. */
   report(text: string, erase: string): { fields: Record<string, PlanValue | null>; notes: string[] } {
-    const {
-      mac = null,
-      disk = null,
-      data = null,
-      contents = null,
-      notes = [],
-    } = machineFromReport(parseReport(text), erase);
-    return { fields: { mac, disk, contents, data }, notes };
+    const { notes = [], ...fields } = machineFromReport(parseReport(text), erase);
+    return { fields: { contents: null, ...fields }, notes };
   }
 
   save(edits: PlanEdit[], digest: string): PlanView {

@@ -7,13 +7,15 @@ import { Refused } from '../../runner/server/refused.ts';
 import type { StatePaths } from '../../runner/state.ts';
 import { labStates } from '../in-lab/switches.ts';
 import { unplugged } from '../observe/health/faults.ts';
+import { Setbacks } from '../operate/join/setbacks.ts';
+import { stuckMachines } from '../operate/join/waiting.ts';
 import { inventory } from '../pki/inventory.ts';
 import type { ClusterRunner } from '../plan/for-runner.ts';
 import { ExplainService } from './explain.ts';
 import { HealthService } from './health.ts';
 import type { LabService } from './lab.ts';
 import type { ClusterState } from './messages.ts';
-import { newcomersService, stuckService } from './newcomers.ts';
+import { newcomers } from './newcomers.ts';
 import { PlanService } from './plan.ts';
 import { edits } from './plan-edits.ts';
 import { TraceService } from './trace.ts';
@@ -25,7 +27,6 @@ export function clusterServices(runner: ClusterRunner, paths: StatePaths, lab: L
   const explain = new ExplainService(runner, paths);
   const health = new HealthService(runner, paths);
   const trace = new TraceService(runner, paths);
-  const [newcomers, stuck] = [newcomersService(paths), stuckService(paths)];
   const assertOn = async (machine: string) => {
     const now = runner.plan();
     const off = now && unplugged(machine, (await labStates(paths, now)).get(machine));
@@ -45,9 +46,12 @@ export function clusterServices(runner: ClusterRunner, paths: StatePaths, lab: L
         reaching({ assertOn }, machine, () => explain.look(machine)),
       ),
       question('newcomers', { count: z.int().min(0).max(99).optional() }, ask =>
-        newcomers(runner.plan(), ask.count),
+        newcomers(paths, runner.plan(), ask.count),
       ),
-      question('stuck', { retry: z.boolean().optional() }, ask => stuck(runner.plan(), ask.retry)),
+      question('stuck', { retry: z.boolean().optional() }, async ({ retry }) => {
+        if (retry) new Setbacks(paths.install).retryNow();
+        return { machines: await stuckMachines(paths, runner.plan()) };
+      }),
       question('health', {}, () => health.look()),
       question('pod', { namespace: objectName, name: objectName }, ask =>
         health.pod(ask.namespace, ask.name),

@@ -8,6 +8,7 @@ import { inputsOf } from '../../runner/run/environment.ts';
 import type { StatePaths } from '../../runner/state.ts';
 import { CLUSTER_RULES } from '../plan/for-runner.ts';
 import type { Plan } from '../plan/plan.ts';
+import { runOf } from './finished.ts';
 
 const OUTCOMES: Partial<Record<CellStatus, Outcome>> = {
   done: 'done',
@@ -31,21 +32,8 @@ export function writeFleet(
       const step = book.step(id)!;
       const run = `${String(at++).padStart(14, '0')}-fleet`;
       const identity = subject === 'workstation' ? subject : `plan:${subject}`;
-      journal.append({
-        type: 'run.started',
-        at,
-        run,
-        step: id,
-        kind: step.kind,
-        subject,
-        identity,
-        digest: step.digest,
-        inputs: inputs(step, subject),
-        mode: 'run',
-        by: 'test',
-      });
-      const outcome = OUTCOMES[status];
-      if (outcome) journal.append({ type: 'run.finished', at, run, outcome, reason: `it is ${status}` });
+      const told = { at, run, subject, identity, inputs: inputs(step, subject) };
+      for (const event of runOf(step, told, OUTCOMES[status])) journal.append(event);
     }
   } finally {
     journal.close();

@@ -18,6 +18,7 @@ import { interrupts } from '../../runner/run/turns.ts';
 import { statePaths } from '../../runner/state.ts';
 import { CLUSTER_RULES } from '../plan/for-runner.ts';
 import type { Plan } from '../plan/plan.ts';
+import { runOf } from './finished.ts';
 
 const WELL = {
   facts: async () => ({ machineId: '' }),
@@ -114,20 +115,8 @@ export class Simulation {
     if (hostOf(step, subject) !== 'workstation' && !core.history.machine(subject)) this.blank(subject);
     const { run } = result;
     const [identity, inputs] = [core.history.identity(subject), core.cells().inputs(step, subject)];
-    this.#append({
-      type: 'run.started',
-      at: 0,
-      run,
-      step: id,
-      kind: step.kind,
-      subject,
-      identity,
-      digest,
-      inputs,
-      mode,
-      by,
-    });
-    this.#append({ type: 'run.finished', at: 0, run, outcome: 'done', reason: '' });
+    for (const event of runOf(step, { run, subject, identity, digest, inputs, mode, by }, 'done'))
+      this.#append(event);
     this.ran.push(keyOf(result));
     return { ...result, outcome: 'done' };
   }

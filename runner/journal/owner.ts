@@ -30,14 +30,13 @@ export function lockJournal(journalFile: string, next?: string): Lock {
     lock.release();
     throw journalError(error, nameFile);
   }
-  return {
-    release() {
-      if (!lock) return;
-      rmSync(nameFile, { force: true });
-      lock.release();
-      lock = undefined;
-    },
+  const release = () => {
+    if (!lock) return;
+    rmSync(nameFile, { force: true });
+    lock.release();
+    lock = undefined;
   };
+  return { release, [Symbol.dispose]: release };
 }
 
 /** Doesn't try the lock, because that could turn away a runner that is starting. */

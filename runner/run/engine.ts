@@ -252,6 +252,8 @@ export class Engine<P extends Plan> implements Runner<P> {
     return this.#closed;
   }
 
+  [Symbol.asyncDispose] = () => this.close();
+
   async #close(): Promise<void> {
     this.#core.detach();
     const results = [...this.#core.active.values()].map(({ result }) => result);

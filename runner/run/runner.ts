@@ -95,7 +95,7 @@ export interface SeriesOptions {
   ended?: (step: string, signal?: AbortSignal) => Promise<void>;
 }
 
-export interface Runner<P extends Plan = Plan> {
+export interface Runner<P extends Plan = Plan> extends AsyncDisposable {
   /** The steps run in `kfs start`, which owns the state directory. */
   readonly attached?: boolean;
   readonly rules: PlanRules<P>;

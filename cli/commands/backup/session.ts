@@ -22,9 +22,14 @@ export function openSession(command: Command): { context: Globals; programs: Bac
   return { context, programs: new BackupPrograms(context.paths, { tell, signal: interruptSignal() }) };
 }
 
-export const timeOf = ({ time }: Backup): string => `${time.slice(0, 16).replace('T', ' ')} UTC`;
+export interface BackupFlags {
+  from?: string;
+  dryRun?: boolean;
+}
 
-export const nameOf = (backup: Backup): string => `the backup ${backup.id} of ${timeOf(backup)}`;
+export const utc = (time: string): string => `${time.slice(0, 16).replace('T', ' ')} UTC`;
+
+export const nameOf = (backup: Backup): string => `the backup ${backup.id} of ${utc(backup.time)}`;
 
 /** With `mustChoose`, a backup that is known to be incomplete is refused instead. */
 export async function warnIfIncomplete(

@@ -11,9 +11,7 @@ export function register(install: Command): void {
   install
     .command('away')
     .description('let the cluster install machines while this computer is off, with your plan and keys')
-    .action(async (_flags: object, command: Command) => {
-      await report(command, (await transfer()).handOver);
-    });
+    .action(async (_flags: object, command: Command) => report(command, (await transfer()).handOver));
   install
     .command('back')
     .description('take the plan, the keys, and the progress back from the cluster')

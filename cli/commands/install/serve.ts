@@ -1,6 +1,6 @@
 /** `kfs install serve` and `kfs install boot`. */
 import { join } from 'node:path';
-import { type Command, InvalidArgumentError } from 'commander';
+import type { Command } from 'commander';
 import { onInterrupt } from '../../../base/interrupt.ts';
 import type { Lock } from '../../../base/lock.ts';
 import { areMade, BOOT_PARTS, installArguments, makeBootFiles } from '../../../cluster/install/boot-files.ts';
@@ -14,6 +14,8 @@ import { unusable } from '../../../cluster/pki/files.ts';
 import { imageFolder, madeImage } from '../../../software/os-image/build.ts';
 import { ensureLoaders } from '../../../software/os-image/loaders.ts';
 import { handTerminal } from '../../terminal/foreground.ts';
+import { printResult } from '../../terminal/result.ts';
+import { notEmpty, portNumber } from '../../values.ts';
 import { armings, type Context, type InstallContext, welcomes } from './context.ts';
 
 const DEFAULT_PORT = 8443;
@@ -27,28 +29,22 @@ interface ServeFlags {
   here?: boolean;
 }
 
-function port(text: string): number {
-  if (/^\d+$/.test(text) && Number(text) <= 65535) return Number(text);
-  throw new InvalidArgumentError('A port is a whole number from 0 to 65535.');
-}
-
-/** An empty address would mean every network of this computer, and an empty directory the current one. */
-function notEmpty(text: string): string {
-  if (text.trim() !== '') return text;
-  throw new InvalidArgumentError("It can't be empty.");
-}
-
 export function registerServing(install: Command, context: Context): void {
   install
     .command('serve')
     .description('serve the configs of armed machines over TLS until you press Ctrl-C')
     .option('--address <address>', "address to listen on (default: the workstation's in the plan)", notEmpty)
-    .option('--port <port>', 'port to listen on', port, DEFAULT_PORT)
+    .option('--port <port>', 'port to listen on', portNumber, DEFAULT_PORT)
     .option(
       '--boot',
       'also boot armed machines over PXE, as a proxy DHCP server next to your router (needs root for the ports)',
     )
-    .option('--boot-port <port>', 'port from which boot loaders fetch the installer', port, DEFAULT_BOOT_PORT)
+    .option(
+      '--boot-port <port>',
+      'port from which boot loaders fetch the installer',
+      portNumber,
+      DEFAULT_BOOT_PORT,
+    )
     .option('--here', "listen on this computer's own network, even if the plan is for a lab")
     .action(async (flags: ServeFlags, command: Command) => {
       const where = context(command);
@@ -61,7 +57,7 @@ export function registerServing(install: Command, context: Context): void {
     .command('boot')
     .description('create the files for booting over the network: kernel, initial RAM disk, and arguments')
     .requiredOption('--out <dir>', 'the directory to create, which contains no secrets', notEmpty)
-    .option('--port <port>', 'the port of kfs install serve', port, DEFAULT_PORT)
+    .option('--port <port>', 'the port of kfs install serve', portNumber, DEFAULT_PORT)
     .action(async (flags: { out: string; port: number }, command: Command) => {
       const { workstation, tls, json } = context(command);
       const url = `https://${workstation}:${flags.port}`;
@@ -70,14 +66,13 @@ export function registerServing(install: Command, context: Context): void {
           throw unusable(flags.out, error, 'write');
         },
       );
-      if (json) process.stdout.write(`${JSON.stringify({ out: flags.out, url })}\n`);
+      printResult({ json }, { out: flags.out, url });
     });
 }
 
 async function serve(where: InstallContext, flags: ServeFlags): Promise<void> {
   const { configs, mirror, tls } = where;
-  const tell = (message: string, details?: object) =>
-    void process.stdout.write(`${where.json ? JSON.stringify({ message, ...details }) : message}\n`);
+  const tell = (message: string, details?: object) => printResult(where, { message, ...details }, message);
   const asked = new Promise(done => onInterrupt(done));
   const server = await serveInstall({
     folder: where.folder,
@@ -96,8 +91,8 @@ async function serve(where: InstallContext, flags: ServeFlags): Promise<void> {
   });
   const over = new AbortController();
   const replaced = where
-    .replaced(over.signal)
-    .then(other => tell(`${other} installs new machines now, so this service stops`));
+    .handedOver(over.signal)
+    .then(() => tell('the cluster installs new machines now, so this service stops'));
   let starting: Starting | undefined;
   let serving: Lock | undefined;
   try {

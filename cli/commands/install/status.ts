@@ -4,6 +4,7 @@ import type { Arming } from '../../../cluster/install/arming.ts';
 import { describeRequest, Requests } from '../../../cluster/install/requests.ts';
 import { Postponed } from '../../../cluster/operate/join/postponed.ts';
 import { Setbacks, setbackInWords } from '../../../cluster/operate/join/setbacks.ts';
+import { printResult } from '../../terminal/result.ts';
 import { armings, type InstallContext, welcomes } from './context.ts';
 
 export async function printStatus(where: InstallContext): Promise<void> {
@@ -27,10 +28,8 @@ export async function printStatus(where: InstallContext): Promise<void> {
   if (welcome.left > 0) lines.push(`${welcome.left} unknown machines may join until ${welcome.until}`);
   for (const { step, subject } of postponed)
     lines.push(`${step} runs on ${subject} when that machine is back`);
-  const shown = where.json
-    ? [JSON.stringify({ machines, welcome, requests, postponed, stuck })]
-    : [...lines, ...requests.map(describeRequest)];
-  for (const line of shown) process.stdout.write(`${line}\n`);
+  lines.push(...requests.map(describeRequest));
+  printResult(where, { machines, welcome, requests, postponed, stuck }, lines);
 }
 
 function progressOf({ joins }: Arming): string {

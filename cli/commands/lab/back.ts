@@ -29,11 +29,13 @@ export function registerBack(lab: Command): void {
       const { chapters } = await compileBook(context.book);
       const saved = await checkpoints.chapters();
       const known = chapters.filter(({ slug }) => saved.includes(slug));
-      if (chapter === undefined) {
-        if (context.json) process.stdout.write(`${JSON.stringify(known.map(({ slug }) => slug))}\n`);
-        else process.stdout.write(known.map(({ slug, title }) => `${slug.padEnd(32)}  ${title}\n`).join(''));
-        return;
-      }
+      const lines = known.map(({ slug, title }) => `${slug.padEnd(32)}  ${title}`);
+      if (chapter === undefined)
+        return printResult(
+          context,
+          known.map(({ slug }) => slug),
+          lines,
+        );
       assertReplaceable(context.paths);
       const end = known.find(({ slug }) => slug === chapter || slug.endsWith(`/${chapter}`));
       const state = end && (await checkpoints.endOf(end.slug));
@@ -48,12 +50,8 @@ export function registerBack(lab: Command): void {
       await checkpoints.restore(state);
       tellDue(context); // with certificates that have expired, the checks below would wait in vain
       process.stderr.write("waiting until the chapter's checks pass\n");
-      const runner = await openRunner(context);
-      try {
-        await holdsAgain(runner, { chapter: end.slug, title: end.title });
-      } finally {
-        await runner.close();
-      }
+      await using runner = await openRunner(context);
+      await holdsAgain(runner, { chapter: end.slug, title: end.title });
       process.stderr.write(`back at the end of ${end.title} after ${duration(performance.now() - begun)}\n`);
       printResult(context, { restored: end.slug });
     });

@@ -5,7 +5,7 @@ import { dirname, relative } from 'node:path';
 import { type Command, Option } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
 import { trustRestartedPebble } from '../../../cluster/in-lab/acme.ts';
-import { switchOnInstalled } from '../../../cluster/in-lab/switch-on.ts';
+import { boot, switchOnInstalled } from '../../../cluster/in-lab/switch-on.ts';
 import { createPlan } from '../../../cluster/plan/edit.ts';
 import { assertNotReal } from '../../../cluster/state/machines.ts';
 import { ensureTestImage } from '../../../lab/image/test-image.ts';
@@ -25,8 +25,9 @@ import {
 import { handedOverSince } from '../../../runner/journal/handover.ts';
 import { type Globals, globals } from '../../context.ts';
 import { printResult } from '../../terminal/result.ts';
+import { whole } from '../../values.ts';
 import { printStatus, reporter } from './print.ts';
-import { addQuirks, whole } from './quirks.ts';
+import { addQuirks } from './quirks.ts';
 
 interface UpFlags extends Quirks {
   machines?: number;
@@ -94,21 +95,12 @@ async function up({ paths, json }: Globals, flags: UpFlags): Promise<void> {
   const lab = new Lab(paths.lab);
   const report = reporter(json);
   const { power, machines, models, image, closed, ...rest } = flags;
-  const before = await lab.spec().catch(() => undefined);
+  const backend = flags.backend ?? (await lab.spec().catch(() => undefined))?.settings.backend ?? 'uml';
   if (!existsSync(paths.plan)) {
     assertNotReal(paths);
     const sshConfig = relative(dirname(paths.plan), lab.paths.sshConfig);
-    const backend = flags.backend ?? before?.settings.backend ?? 'uml';
-    createPlan(
-      paths.plan,
-      proposePlan(
-        models?.length ?? machines ?? 1,
-        backend,
-        sshConfig,
-        models?.map(name => MODELS[name]!),
-      ),
-      0o644,
-    );
+    const ofModels = models?.map(name => MODELS[name]!);
+    createPlan(paths.plan, proposePlan(models?.length ?? machines ?? 1, backend, sshConfig, ofModels), 0o644);
     report({ phase: 'plan', done: 1, total: 1, text: `wrote ${paths.plan}` });
   } else if (models) {
     throw new KfsError('usage', `--models writes a plan, but there is one already: ${paths.plan}`, {
@@ -126,16 +118,11 @@ async function up({ paths, json }: Globals, flags: UpFlags): Promise<void> {
     }
   }
   const settings: Partial<LabSettings> = { ...rest, mirror: paths.mirror };
-  refuseQuirks(flags, flags.backend ?? before?.settings.backend ?? 'uml');
+  refuseQuirks(flags, backend);
   if (image) settings.image = await imageFolder(image, report);
   const plan = await readPlan(paths.plan);
-  const status = await lab.up({
-    plan,
-    keepOthers: handedOverSince(paths.journal) !== undefined,
-    settings,
-    closed,
-    report,
-  });
+  const keepOthers = handedOverSince(paths.journal) !== undefined;
+  const status = await lab.up({ plan, keepOthers, settings, closed, report });
   await trustRestartedPebble(paths);
   if (power) {
     await powerOnReady(lab, status, report);
@@ -155,15 +142,6 @@ async function imageFolder(image: string, report: Report): Promise<string | unde
 async function powerOnReady(lab: Lab, status: LabStatus, report: Report): Promise<void> {
   const { settings } = await lab.spec();
   if (!settings.image || !(await readBootFile(settings.image)).clone) return;
-  const total = status.machines.length;
-  let done = 0;
-  report({ phase: 'machines', done, total, text: 'switching on' });
-  await Promise.all(
-    status.machines.map(async ({ name }) => {
-      await lab.power(name, 'on');
-      await lab.waitForSsh(name, 300_000);
-      done += 1;
-      report({ phase: 'machines', done, total, text: `${name} is up` });
-    }),
-  );
+  const names = status.machines.map(({ name }) => name);
+  await boot(lab, names, report);
 }

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { Argument, type Command } from 'commander';
-import { KfsError } from '../../../base/errors.ts';
+import { KfsError, notAmong } from '../../../base/errors.ts';
 import { findProgram } from '../../../base/host-packages.ts';
 import { switchOn } from '../../../cluster/in-lab/switch-on.ts';
 import { attach } from '../../../lab/attach.ts';
@@ -25,11 +25,8 @@ export function registerMachines(lab: Command): void {
       "press a machine's power button: on, off (shut down in order), cut (cut the power), or reset (restart); freeze stops it as if its kernel hung, until thaw",
     )
     .action(async (name: string, action: string, _options, command: Command) => {
-      if (!(ACTIONS as readonly string[]).includes(action)) {
-        throw new KfsError('usage', `there is no action ${action}`, {
-          next: `use one of these: ${ACTIONS.join(', ')}`,
-        });
-      }
+      if (!(ACTIONS as readonly string[]).includes(action))
+        throw notAmong(`there is no action ${action}`, ACTIONS);
       const at = globals(command);
       await change(command, lab =>
         action === 'on' ? switchOn(at.paths, name, teller(at)) : lab.power(name, action as Action),
@@ -75,9 +72,9 @@ export function registerMachines(lab: Command): void {
     .description(
       'plug in an image file as a USB stick, or remove the stick (takes effect at the next power-on)',
     )
-    .action(async (name: string, image: string | undefined, _options, command: Command) => {
-      await change(command, lab => lab.stick(name, image));
-    });
+    .action((name: string, image: string | undefined, _options, command: Command) =>
+      change(command, lab => lab.stick(name, image)),
+    );
   lab
     .command('console <name>')
     .description('open the serial console (leave it with Ctrl-])')
@@ -152,13 +149,7 @@ async function sshArgv(lab: Lab, paths: StatePaths, name: string, words: string[
   const pinned = join(lab.paths.run, 'known_hosts');
   const names = (await lab.spec()).plan.machines.map(machine => machine.name);
   await writeFile(pinned, names.map(host => `${host} ${login.knownHosts}\n`).join(''));
-  const options = [
-    '-o',
-    `UserKnownHostsFile=${pinned}`,
-    '-i',
-    join(settings.image!, 'key'),
-    '-l',
-    login.user,
-  ];
-  return [...ssh, ...options, '-o', 'IdentitiesOnly=yes', '-o', 'LogLevel=ERROR', name, ...words];
+  const key = ['-i', join(settings.image!, 'key'), '-l', login.user];
+  const options = [`UserKnownHostsFile=${pinned}`, 'IdentitiesOnly=yes', 'LogLevel=ERROR'];
+  return [...ssh, ...key, ...options.flatMap(option => ['-o', option]), name, ...words];
 }

@@ -1,6 +1,7 @@
 /** The options of `kfs lab up` that give machines the properties of real ones. */
 import { resolve } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
+import { whole } from '../../values.ts';
 
 export function addQuirks(up: Command): void {
   up.option(
@@ -27,14 +28,6 @@ export function addQuirks(up: Command): void {
       text => resolve(text),
     );
 }
-
-export const whole =
-  (from: number, to: number) =>
-  (text: string): number => {
-    const value = Number(text);
-    if (text.trim() !== '' && Number.isInteger(value) && value >= from && value <= to) return value;
-    throw new InvalidArgumentError(`Write a whole number from ${from} to ${to}.`);
-  };
 
 function sectorSize(text: string): number {
   if (text === '512' || text === '4096') return Number(text);

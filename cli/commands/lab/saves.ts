@@ -4,7 +4,6 @@ import { holdState, stateWithDisks } from '../../../cluster/in-lab/state.ts';
 import { Lab } from '../../../lab/lab.ts';
 import { placesOf } from '../../../lab/restore.ts';
 import { listSaves } from '../../../lab/saves.ts';
-import type { StatePaths } from '../../../runner/state.ts';
 import { globals } from '../../context.ts';
 import { printResult } from '../../terminal/result.ts';
 import { reporter } from './print.ts';
@@ -18,9 +17,8 @@ export function registerSaves(lab: Command): void {
     .option('--with <path...>', 'save these directories and files instead of the journal, keys, and plan')
     .action(async (name: string, flags: { with?: string[] }, command: Command) => {
       const { paths, json } = globals(command);
-      await held(paths, () =>
-        new Lab(paths.lab).save(name, flags.with ?? stateWithDisks(paths), !flags.with, reporter(json)),
-      );
+      using _owner = holdState(paths);
+      await new Lab(paths.lab).save(name, flags.with ?? stateWithDisks(paths), !flags.with, reporter(json));
       printResult({ json }, { saved: name });
     });
   lab
@@ -29,11 +27,10 @@ export function registerSaves(lab: Command): void {
     .option('--with <path...>', 'restore the directories and files to these places (same order as in save)')
     .action(async (name: string, flags: { with?: string[] }, command: Command) => {
       const { paths, json } = globals(command);
-      await held(paths, async () => {
-        const lab = new Lab(paths.lab);
-        assertReplaceable(paths, await placesOf(lab.paths, name, flags.with));
-        await lab.restore(name, flags.with, stateWithDisks(paths), reporter(json));
-      });
+      using _owner = holdState(paths);
+      const lab = new Lab(paths.lab);
+      assertReplaceable(paths, await placesOf(lab.paths, name, flags.with));
+      await lab.restore(name, flags.with, stateWithDisks(paths), reporter(json));
       printResult({ json }, { restored: name });
     });
   lab
@@ -44,14 +41,4 @@ export function registerSaves(lab: Command): void {
       const names = await listSaves(new Lab(paths.lab).paths);
       printResult({ json }, names, names.join('\n'));
     });
-}
-
-/** Nobody writes a journal while it is copied or replaced. */
-async function held(paths: StatePaths, work: () => Promise<void>): Promise<void> {
-  const owner = holdState(paths);
-  try {
-    await work();
-  } finally {
-    owner.release();
-  }
 }

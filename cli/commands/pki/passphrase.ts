@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { KfsError } from '../../../base/errors.ts';
+import { prompt } from '../../terminal/prompt.ts';
 
 /** Of a file or of standard input, the first line. `twice` for one that is new. */
 export async function askPassphrase(
@@ -11,20 +12,16 @@ export async function askPassphrase(
 ): Promise<string> {
   if (file !== undefined) return firstLine(file, twice);
   if (!process.stdin.isTTY) return firstLine(0, twice);
-  const passphrase = await prompt(question);
-  if (twice && (await prompt('The same passphrase again:')) !== passphrase) {
+  const passphrase = await secret(question);
+  if (twice && (await secret('The same passphrase again:')) !== passphrase) {
     throw new KfsError('usage', 'the two passphrases differ', { next: 'try again' });
   }
   return passphrase;
 }
 
 /** Asks on standard error, because standard output may be JSON. */
-async function prompt(message: string): Promise<string> {
-  const { password } = await import('@inquirer/prompts');
-  return password({ message }, { output: process.stderr }).catch((error: Error) => {
-    throw error.name === 'ExitPromptError' ? new KfsError('interrupted', 'you entered no passphrase') : error;
-  });
-}
+const secret = (message: string): Promise<string> =>
+  prompt('you entered no passphrase', ({ password }) => password({ message }, { output: process.stderr }));
 
 /** What could not be typed again from paper is refused for a new one; an old one was made of it as it is. */
 function firstLine(file: string | 0, isNew: boolean): string {

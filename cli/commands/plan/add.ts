@@ -8,6 +8,7 @@ import { singleMemberAdvice } from '../../../cluster/plan/next-machines.ts';
 import { ofLab } from '../../../cluster/plan/plan.ts';
 import type { GivenMachine } from '../../../cluster/plan/report.ts';
 import { globals } from '../../context.ts';
+import { printResult } from '../../terminal/result.ts';
 import { diskNotes, disksInWords } from './disks.ts';
 
 const HELP = `
@@ -35,10 +36,10 @@ export function registerAdd(parent: Command): void {
       const plan = loadPlan(paths.plan);
       const given = words.flatMap(word => meant(word, ofLab(plan)));
       const joining = addToPlan(paths, given);
-      if (json) process.stdout.write(`${JSON.stringify(joining)}\n`);
-      else
-        for (const { name, address, roles } of joining)
-          process.stdout.write(`added ${name}, ${address}: ${roles.join(', ')}\n`);
+      const lines = joining.map(
+        ({ name, address, roles }) => `added ${name}, ${address}: ${roles.join(', ')}`,
+      );
+      printResult({ json }, joining, lines);
       const sharesDisk = joining.some(({ data }) => data?.includes('system'));
       if (json) process.stderr.write(given.map(diskNotes).join(''));
       else if (sharesDisk || given.some(({ notes }) => notes))

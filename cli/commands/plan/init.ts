@@ -1,6 +1,6 @@
 /** `kfs plan init`: asks for what it was not told, and writes the plan. */
 import { dirname, join } from 'node:path';
-import { type Command, InvalidArgumentError } from 'commander';
+import type { Command } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
 import { replaceFile } from '../../../base/replace-file.ts';
 import { assertCanLeave, labInTheWay, leaveLab } from '../../../cluster/in-lab/leave.ts';
@@ -13,9 +13,10 @@ import { ofLab } from '../../../cluster/plan/plan.ts';
 import { renderState } from '../../../cluster/plan/render.ts';
 import { planJsonSchema, type WrittenPlan } from '../../../cluster/plan/schema.ts';
 import { assertNotReal, validPlanAt } from '../../../cluster/state/machines.ts';
-import { BOOK_FOLDER } from '../../../runner/state.ts';
 import { type Globals, globals, paint } from '../../context.ts';
+import { prompt } from '../../terminal/prompt.ts';
 import { printResult } from '../../terminal/result.ts';
+import { portNumber, repeatable } from '../../values.ts';
 import { diskNotes, disksInWords } from './disks.ts';
 
 const EXAMPLES = `
@@ -48,8 +49,6 @@ network, you must also add --workstation.
 Without roles, the first machine gets all of them. Every other machine runs pods
 and gives its data disks to Ceph.`;
 
-const several = (value: string, before: string[] = []): string[] => [...before, value];
-
 export function registerInit(parent: Command): void {
   parent
     .command('init')
@@ -59,8 +58,8 @@ export function registerInit(parent: Command): void {
     .option('--subnet <range>', 'the network that your router serves, such as 192.168.1.0/24')
     .option('--router <address>', "the router's address (default: the first of the subnet)")
     .option('--workstation <address>', "this computer's address in that network (default: looked up)")
-    .option('--dns <address>', 'a DNS server, repeatable (default: the router)', several)
-    .option('--time <host>', 'a time server, repeatable (default: the router)', several)
+    .option('--dns <address>', 'a DNS server, repeatable (default: the router)', repeatable)
+    .option('--time <host>', 'a time server, repeatable (default: the router)', repeatable)
     .option('--pods <range>', 'addresses for pods (default: 10.244.0.0/16)')
     .option('--services <range>', 'addresses for Services (default: 10.96.0.0/16)')
     .option('--api-name <name>', "the API's DNS name (default: api. followed by the domain)")
@@ -68,7 +67,7 @@ export function registerInit(parent: Command): void {
       '--api-address <address>',
       "the API's virtual IP (default: a free one near the end of the subnet)",
     )
-    .option('--mirror-port <port>', "the mirror's port on this computer (default: 8080)", wholeNumber)
+    .option('--mirror-port <port>', "the mirror's port on this computer (default: 8080)", portNumber)
     .option('--ssh-user <name>', 'the login user on the machines (default: core)')
     .option('--ssh-key <file>', 'your own private key (default: the book creates one)')
     .option('--backup <target>', 'where the nightly backups go, or none (default: decide later)')
@@ -89,11 +88,6 @@ export function registerInit(parent: Command): void {
       if (asking) await init(context, await askFor(flags), false);
       else await init(context, complete(flags), true);
     });
-}
-
-function wholeNumber(text: string): number {
-  if (!/^\d+$/.test(text)) throw new InvalidArgumentError('Write a whole number.');
-  return Number(text);
 }
 
 function refuseToOverwrite({ paths }: Globals): void {
@@ -122,10 +116,10 @@ export async function initByAsking(context: Globals): Promise<void> {
   await init(context, await askFor({}), false);
 }
 
-async function askFor(flags: Answers): Promise<Answers> {
-  const { ask } = await import('./questions.ts'); // the prompts are loaded only when something is asked
-  return ask(flags);
-}
+const askFor = (flags: Answers): Promise<Answers> =>
+  prompt('you left before the plan was written', async () =>
+    (await import('./questions.ts')).questions(flags),
+  );
 
 function complete(flags: Answers): Answers {
   const missing = missingFlags(flags);
@@ -152,16 +146,10 @@ async function init({ paths, json }: Globals, answers: Answers, strict: boolean)
   createPlan(paths.plan, text, 0o644);
   replaceFile(schema, `${JSON.stringify(planJsonSchema(), null, 2)}\n`, 0o644);
   if (!plan) throw new PlanError(paths.plan, issues);
-  renderState(plan, paths, { checkout: BOOK_FOLDER });
-  if (!json)
-    process.stdout.write(
-      plan.machines.map((machine, index) => disksInWords(machine, answers.machine?.[index])).join(''),
-    );
-  if (json)
-    process.stdout.write(
-      `${JSON.stringify({ plan: paths.plan, schema, env: paths.env, sshConfig: paths.sshConfig })}\n`,
-    );
-  else process.stdout.write(done(paths.plan));
+  renderState(plan, paths);
+  const disks = plan.machines.map((machine, index) => disksInWords(machine, answers.machine?.[index]));
+  const files = { plan: paths.plan, schema, env: paths.env, sshConfig: paths.sshConfig };
+  printResult({ json }, files, disks.join('') + done(paths.plan));
 }
 
 function unusable(written: WrittenPlan, issues: PlanError['issues']): KfsError {

@@ -1,6 +1,5 @@
 /** The questions of `kfs plan init`, in the order of the file that it writes. What a flag said is not asked. */
 import { checkbox, confirm, input } from '@inquirer/prompts';
-import { KfsError } from '../../../base/errors.ts';
 import { alerts } from '../../../cluster/features/alerts.ts';
 import { backup } from '../../../cluster/features/backup.ts';
 import {
@@ -10,7 +9,6 @@ import {
   freeAddress,
   ownAddress,
   ownSubnet,
-  type WrittenMachine,
 } from '../../../cluster/plan/answers.ts';
 import {
   address,
@@ -23,6 +21,7 @@ import {
   range,
 } from '../../../cluster/plan/fields.ts';
 import { ROLES, SYSTEM_DISK } from '../../../cluster/plan/plan.ts';
+import type { GivenMachine } from '../../../cluster/plan/report.ts';
 import { NONE } from '../../../cluster/plan/safeguards.ts';
 import { tellsTime } from '../../../cluster/plan/time-server.ts';
 
@@ -31,17 +30,7 @@ interface Form {
   safeParse(value: unknown): { error?: { issues: { message: string }[] } };
 }
 
-/** Ctrl-C is thrown as `interrupted`; nothing was written then. */
-export async function ask(given: Answers): Promise<Answers> {
-  try {
-    return await questions(given);
-  } catch (error) {
-    if (!(error instanceof Error) || error.name !== 'ExitPromptError') throw error;
-    throw new KfsError('interrupted', 'you left before the plan was written', { cause: error });
-  }
-}
-
-async function questions(given: Answers): Promise<Answers> {
+export async function questions(given: Answers): Promise<Answers> {
   const answers = { ...given };
   answers.name ??= await text("The cluster's name", label, 'home');
   answers.domain ??= await text('The DNS domain of your machines', domainName, 'kfs.home.arpa');
@@ -62,11 +51,7 @@ async function questions(given: Answers): Promise<Answers> {
   while (answers.machine.length === 0 || (!given.machine?.length && (await more(answers.machine.length)))) {
     answers.machine.push(await machineQuestions({}, answers.machine.length));
   }
-  const taken = [
-    answers.router,
-    answers.workstation,
-    ...answers.machine.map(machine => machine.address ?? ''),
-  ];
+  const taken = [answers.router, answers.workstation, ...answers.machine.flatMap(one => one.address ?? [])];
   answers.apiAddress ??= await text(
     "A free address for the API (its virtual IP), which your router doesn't assign to any device",
     address,
@@ -106,10 +91,7 @@ const more = (count: number): Promise<boolean> =>
   });
 
 /** Fills what a machine lacks. */
-async function machineQuestions(
-  machine: Partial<WrittenMachine>,
-  index: number,
-): Promise<Partial<WrittenMachine>> {
+async function machineQuestions(machine: GivenMachine, index: number): Promise<GivenMachine> {
   machine.name ??= await text(`Name of machine ${index + 1}`, label, `n${index + 1}`);
   const own = machine.name;
   machine.mac ??= await text(`${own}: MAC address of its network card`, mac);

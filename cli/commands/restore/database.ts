@@ -6,17 +6,12 @@ import { backupsOver } from '../../../cluster/operate/undo/backups.ts';
 import { interruptedRollback, planRollback, rollBack } from '../../../cluster/operate/undo/database.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
 import { printResult } from '../../terminal/result.ts';
-import { DRY_RUN, FROM, nameOf } from '../backup/session.ts';
+import { type BackupFlags, DRY_RUN, FROM, nameOf } from '../backup/session.ts';
 import { openUndo, partsOf } from './undo-session.ts';
 
 const HELP = `
 The database is down meanwhile. It gets the volume that its primary had in the
 backup, and keeps its password. Today's data stays in a volume without a PVC.`;
-
-interface Flags {
-  from?: string;
-  dryRun?: boolean;
-}
 
 export function registerDatabase(restore: Command): void {
   restore
@@ -26,12 +21,17 @@ export function registerDatabase(restore: Command): void {
     .option(...FROM)
     .option(...DRY_RUN)
     .addHelpText('after', HELP)
-    .action((database: string, flags: Flags, command: Command) =>
+    .action((database: string, flags: BackupFlags, command: Command) =>
       interruptible(signal => run(database, flags, command, signal)),
     );
 }
 
-async function run(database: string, flags: Flags, command: Command, signal: AbortSignal): Promise<void> {
+async function run(
+  database: string,
+  flags: BackupFlags,
+  command: Command,
+  signal: AbortSignal,
+): Promise<void> {
   const { dryRun = false } = flags;
   const parts = partsOf(database);
   if (!parts)

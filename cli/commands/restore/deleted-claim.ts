@@ -10,11 +10,10 @@ import {
 import { CLAIM, type KubeObject, RESTORED_FROM } from '../../../cluster/operate/undo/objects.ts';
 import { requireTrash } from '../../../cluster/operate/undo/trash.ts';
 import { printResult } from '../../terminal/result.ts';
+import type { BackupFlags } from '../backup/session.ts';
 import { openUndo, partsOf } from './undo-session.ts';
 
-export interface ClaimFlags {
-  from?: string;
-  dryRun?: boolean;
+export interface ClaimFlags extends BackupFlags {
   replace?: boolean;
   size?: string;
 }

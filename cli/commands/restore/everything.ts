@@ -101,13 +101,8 @@ async function workstation(
     const backup = await chooseBackup(source, flags.from);
     await warnIfIncomplete(source, backup, flags.from === undefined);
     if (dryRun) return printResult(context, { dryRun, backup }, `would use ${nameOf(backup)}`);
-    const software = await fillWorkstation(context.paths, {
-      source,
-      backup,
-      ask,
-      tell: teller(context),
-      trustSoftware,
-    });
+    const filling = { source, backup, ask, tell: teller(context), trustSoftware };
+    const software = await fillWorkstation(context.paths, filling);
     const lines = [
       `restored the workstation from ${nameOf(backup)}`,
       ...(software ? [] : ['The backups have no intact software, so the next command builds it.']),

@@ -18,17 +18,15 @@ import { DOOR, siteNamespaces } from '../../../cluster/plan/sites.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
 import { printResult } from '../../terminal/result.ts';
 import { table } from '../../terminal/table.ts';
-import { DRY_RUN, nameOf } from '../backup/session.ts';
-import { namespaceName, openUndo, utc } from './undo-session.ts';
+import { type BackupFlags, DRY_RUN, nameOf, utc } from '../backup/session.ts';
+import { namespaceName, openUndo } from './undo-session.ts';
 
 const HELP = `
 The objects come from the trash, or else from the newest snapshot of etcd or
 backup that has them. Each volume comes from the trash, or else from a backup.
 The command only adds what is missing, so you can repeat it.`;
 
-interface Flags {
-  from?: string;
-  dryRun?: boolean;
+interface Flags extends BackupFlags {
   allowEmpty?: boolean;
 }
 

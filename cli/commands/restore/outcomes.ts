@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { isWorkload, missingIn, type Outcome } from '../../../cluster/operate/restore/report.ts';
 import type { Globals } from '../../context.ts';
 import { EXIT } from '../../exit.ts';
-import { printLine } from '../../procedure.ts';
+import { printResult } from '../../terminal/result.ts';
 import { table } from '../../terminal/table.ts';
 
 export function printOutcomes(context: Globals, backup: string, outcomes: Outcome[]): void {
@@ -19,7 +19,7 @@ export function printOutcomes(context: Globals, backup: string, outcomes: Outcom
   const summary = `${claims} claims and ${workloads} workloads are back from the backup ${backup}`;
   const missing = missingIn(outcomes).map(({ kind, name }) => `${kind} ${name}`);
   const verdict = missing.length > 0 ? `\nThe restore is incomplete. It lacks: ${missing.join(', ')}` : '';
-  printLine(
+  printResult(
     context,
     { backup, outcomes },
     `\n${table([['KIND', 'NAME', 'BACK', 'DETAIL'], ...rows])}${summary}${verdict}`,

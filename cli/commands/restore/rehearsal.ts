@@ -1,7 +1,7 @@
 /** `kfs restore rehearsal`: turns a backup into a cluster in a closed lab, and reports what came back. */
 import type { Command } from 'commander';
 import { discardRehearsal } from '../../../cluster/in-lab/rehearsal.ts';
-import { chooseBackup } from '../../../cluster/operate/backup/catalog.ts';
+import { type Backup, chooseBackup } from '../../../cluster/operate/backup/catalog.ts';
 import { expectedOf } from '../../../cluster/operate/restore/expected.ts';
 import { rebuild } from '../../../cluster/operate/restore/rebuild.ts';
 import { forgetCluster, prepareRehearsal } from '../../../cluster/operate/restore/rehearsal.ts';
@@ -12,9 +12,9 @@ import { globals, teller } from '../../context.ts';
 import { assertFinished, operate, type ProcedureFlags, withProcedureOptions } from '../../procedure.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
 import { printResult } from '../../terminal/result.ts';
+import { whole } from '../../values.ts';
 import { FROM, nameOf, warnIfIncomplete } from '../backup/session.ts';
 import { reporter } from '../lab/print.ts';
-import { whole } from '../lab/quirks.ts';
 import { TRUST_SOFTWARE } from './everything.ts';
 import { printOutcomes } from './outcomes.ts';
 import { BACKUPS_PASSPHRASE, KEYS_PASSPHRASE, type PassphraseFlags, paperOf, unlock } from './passphrases.ts';
@@ -51,6 +51,7 @@ async function rehearse(flags: Flags, command: Command): Promise<void> {
   const [tell, report] = [teller(real), reporter(real.json)];
   const access = accessOf(loadPlan(real.paths.plan), real.paths);
   const ask = paperOf(flags);
+  const what = (backup: Backup) => `${nameOf(backup)} in ${real.paths.rehearsal}`;
   const { source, backup, prepared } = await interruptible(async signal => {
     const own = await BackupSource.open(access, report, signal);
     const untested = () => {
@@ -65,17 +66,12 @@ async function rehearse(flags: Flags, command: Command): Promise<void> {
     const backup = await chooseBackup(source, flags.from);
     await warnIfIncomplete(source, backup);
     if (flags.dryRun) return { source, backup };
-    tell(`rehearsing ${nameOf(backup)} in ${real.paths.rehearsal}`);
+    tell(`rehearsing ${what(backup)}`);
     const { memory, allMachines = false, trustSoftware } = flags;
     const rehearsal = { source, backup, ask, tell, report, signal, memory, allMachines, trustSoftware };
     return { source, backup, prepared: await prepareRehearsal(real.paths, rehearsal) };
   });
-  if (!prepared)
-    return printResult(
-      real,
-      { dryRun: true, backup },
-      `would rehearse ${nameOf(backup)} in ${real.paths.rehearsal}`,
-    );
+  if (!prepared) return printResult(real, { dryRun: true, backup }, `would rehearse ${what(backup)}`);
 
   const { paths, progress } = prepared;
   forgetCluster(process.env, real.paths);

@@ -19,8 +19,6 @@ export function namespaceName(text: string): string {
 export const partsOf = (text: string): [string, string] | undefined =>
   new RegExp(`^${LABEL}/[a-z0-9][-.a-z0-9]*$`).test(text) ? (text.split('/') as [string, string]) : undefined;
 
-export const utc = (time: string): string => `${time.slice(0, 16).replace('T', ' ')} UTC`;
-
 /** With `--json`, the progress goes to standard error. */
 export function openUndo(command: Command, signal: AbortSignal) {
   const context = globals(command);

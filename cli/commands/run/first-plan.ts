@@ -6,15 +6,14 @@
 import { KfsError } from '../../../base/errors.ts';
 import type { ClusterRunner } from '../../../cluster/plan/for-runner.ts';
 import { loadPlan } from '../../../cluster/plan/load.ts';
-import type { Plan } from '../../../cluster/plan/plan.ts';
 import type { Step } from '../../../runner/book/manifest.ts';
+import { ofLab } from '../../../runner/plan.ts';
 import { subjectsOfStep } from '../../../runner/run/cells/subjects.ts';
 import type { Selection } from '../../../runner/run/runner.ts';
 import { chosenSteps } from '../../../runner/run/series/chosen.ts';
 import { CHECKOUT } from '../../../runner/state.ts';
 import type { Globals } from '../../context.ts';
-
-export const isOfLab = (plan: Plan): boolean => plan.machines.every(({ power }) => power === 'lab');
+import { prompt } from '../../terminal/prompt.ts';
 
 /** Whether the run is in the lab, by flag or by answer. The runner has the plan then. */
 export async function firstPlan(
@@ -25,7 +24,7 @@ export async function firstPlan(
 ): Promise<boolean> {
   const plan = runner.plan();
   if (asked.lab) {
-    if (plan && !isOfLab(plan)) throw notOfLab(context.paths.plan);
+    if (plan && !ofLab(plan)) throw notOfLab(context.paths.plan);
     await takeLab(runner, context);
     return true;
   }
@@ -79,18 +78,13 @@ const notOfLab = (file: string): KfsError =>
     next: 'leave out --lab, or use another state directory for the lab: kfs --state DIR run --lab',
   });
 
-async function askWhich(): Promise<'lab' | 'own'> {
-  const { select } = await import('@inquirer/prompts');
-  try {
-    return await select({
+const askWhich = () =>
+  prompt('you left before anything ran', ({ select }) =>
+    select({
       message: 'Which machines should run the book?',
       choices: [
         { value: 'lab', name: 'the lab, a virtual machine on this computer' },
         { value: 'own', name: 'your own machines (kfs will ask for their addresses and disks)' },
       ],
-    });
-  } catch (error) {
-    if (!(error instanceof Error) || error.name !== 'ExitPromptError') throw error;
-    throw new KfsError('interrupted', 'you left before anything ran', { cause: error });
-  }
-}
+    }),
+  );

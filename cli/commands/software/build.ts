@@ -76,11 +76,8 @@ async function build(
   const former = formerInPlan(context).filter(
     one => names.length === 0 || (names.includes(one.name) && !names.includes(formerName(one))),
   );
-  const built = await buildAll([...chosen, ...former], {
-    builder: lazyBuilder(report, signal),
-    report,
-    signal,
-  });
+  const builder = lazyBuilder(report, signal);
+  const built = await buildAll([...chosen, ...former], { builder, report, signal });
   if (flags.mirror) await assertPinnedImages(await fill(context.paths.mirror, built, report, signal));
   const text = built.length === 1 ? '1 component is built' : `${built.length} components are built`;
   report({ phase: 'software', done: 1, total: 1, text });
@@ -162,11 +159,9 @@ async function status({ json }: Globals): Promise<void> {
     const { name, version, licence, about, optional } = component;
     rows.push({ name, version, licence, about, optional, built, bytes, folder });
   }
-  if (json) return void process.stdout.write(`${JSON.stringify(rows, null, 2)}\n`);
-  for (const { name, version, about, optional, built, bytes } of rows) {
+  const lines = rows.map(({ name, version, about, optional, built, bytes }) => {
     const size = built ? formatSize(bytes) : '';
-    process.stdout.write(
-      `${built ? '✔' : '·'} ${name.padEnd(23)} ${version.padEnd(8)} ${size.padStart(8)}  ${about}${optional ? ' Only when asked for.' : ''}\n`,
-    );
-  }
+    return `${built ? '✔' : '·'} ${name.padEnd(23)} ${version.padEnd(8)} ${size.padStart(8)}  ${about}${optional ? ' Only when asked for.' : ''}`;
+  });
+  printResult({ json }, rows, lines, 2);
 }

@@ -33,12 +33,8 @@ async function pack(names: string[], flags: Flags, context: Globals, signal: Abo
   const chosen = await chooseBuilds(names);
   const tag = releaseTag();
   const builds = chosen.map(({ name, folder }) => ({ name, list: listName(folder) }));
-  if (flags.list)
-    return printResult(
-      context,
-      { tag, builds },
-      builds.map(({ name, list }) => `${name.padEnd(24)} ${list}`).join('\n'),
-    );
+  const lines = builds.map(({ name, list }) => `${name.padEnd(24)} ${list}`);
+  if (flags.list) return printResult(context, { tag, builds }, lines);
   const out = resolve(flags.out, tag);
   const report = progressLine();
   for (const { ensure, folder } of chosen) {

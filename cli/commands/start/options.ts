@@ -4,7 +4,7 @@
 export const USUAL_PORT = 4150;
 
 export interface StartOptions {
-  port?: string;
+  port?: number;
   open: boolean;
   /** False: no lab is prepared. */
   lab: boolean;

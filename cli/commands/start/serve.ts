@@ -25,25 +25,23 @@ import { BOOK_FOLDER, CHECKOUT } from '../../../runner/state.ts';
 import { docsFolder, type Globals, paint } from '../../context.ts';
 import { isOfCluster, openBook, rulesOf } from '../../open-book.ts';
 import { tellDue } from '../../terminal/due.ts';
+import { printResult } from '../../terminal/result.ts';
 import { servedCluster } from './cluster.ts';
 import { type StartOptions, USUAL_PORT } from './options.ts';
 
 /** Serves until a signal comes; points to the runner that works in this state directory already. */
 export async function start(at: Globals, options: StartOptions): Promise<void> {
-  const port = portOf(options.port);
+  const { port } = options;
   const running = await runningAt(at.paths.server);
   if (running) return pointTo(running, at, options);
   // Building the pages can take minutes.
   if (port) await assertPortFree(port);
   const { runner, planProblem } = await open(at);
   const cluster = isOfCluster(runner) ? servedCluster(at, options, runner) : undefined;
-  let server: RunningServer;
-  try {
-    server = await serve(at, runner, cluster?.services, port);
-  } catch (error) {
+  const server = await serve(at, runner, cluster?.services, port).catch(async error => {
     await runner.close();
     throw error;
-  }
+  });
   server.hub.planProblem = planProblem;
   const noCommands = await takeCommands(at, server);
   writeAddress(at.paths.server, { pid: process.pid, url: server.url, book: nameOf(at.book) });
@@ -51,7 +49,7 @@ export async function start(at: Globals, options: StartOptions): Promise<void> {
   void runner.resume();
   tell(server.url, at, options);
   cluster?.begin(server.hub);
-  const signal = await ended();
+  const signal = await new Promise(done => onInterrupt(done, ['SIGINT', 'SIGTERM', 'SIGHUP']));
   noCommands();
   unwatch();
   removeAddress(at.paths.server);
@@ -141,26 +139,20 @@ function pointTo(running: ServerAddress, at: Globals, options: StartOptions): vo
       },
     );
   }
-  if (at.json)
-    process.stdout.write(`${JSON.stringify({ url: running.url, pid: running.pid, running: true })}\n`);
-  else
-    process.stdout.write(
-      `The runner is already running as process ${running.pid}:\n\n  ${paint('cyan', running.url)}\n\n`,
-    );
+  const { url, pid } = running;
+  const text = `The runner is already running as process ${pid}:\n\n  ${paint('cyan', url)}\n\n`;
+  printResult(at, { url, pid, running: true }, text);
   if (options.open && hasDisplay()) openBrowser(running.url, at.paths.root);
 }
 
 function tell(url: string, at: Globals, options: StartOptions): void {
   const { root } = at.paths;
-  if (at.json) process.stdout.write(`${JSON.stringify({ url, pid: process.pid, state: root })}\n`);
-  else {
-    process.stdout.write(`\n  ${paint('bold', 'The book and its runner:')} ${paint('cyan', url)}\n\n`);
-    process.stdout.write(
-      `  Your ${at.isRunbook ? 'progress is' : 'plan, keys, and progress are'} in ${root}.\n`,
-    );
-    process.stdout.write('  Ctrl-C ends the runner. Running steps continue.\n\n');
-    tellDue(at);
-  }
+  printResult(at, { url, pid: process.pid, state: root }, [
+    `\n  ${paint('bold', 'The book and its runner:')} ${paint('cyan', url)}\n`,
+    `  Your ${at.isRunbook ? 'progress is' : 'plan, keys, and progress are'} in ${root}.`,
+    '  Ctrl-C ends the runner. Running steps continue.\n\n',
+  ]);
+  tellDue(at);
   if (options.open && hasDisplay()) openBrowser(url, root);
 }
 
@@ -169,17 +161,4 @@ function goodbye(runner: Runner): string {
   if (running.length === 0) return 'kfs: the runner has ended.';
   const steps = running.map(({ step, subject }) => `${step} on ${subject}`).join(', ');
   return `kfs: the runner has ended. Still running: ${steps}. The next start shows the result.`;
-}
-
-function ended(): Promise<NodeJS.Signals> {
-  return new Promise(done => onInterrupt(done, ['SIGINT', 'SIGTERM', 'SIGHUP']));
-}
-
-function portOf(text: string | undefined): number | undefined {
-  if (text === undefined) return undefined;
-  const port = Number(text);
-  if (Number.isInteger(port) && port >= 0 && port <= 65535) return port;
-  throw new KfsError('usage', `${text} isn't a valid port`, {
-    next: 'use a number from 1 to 65535, or 0 for any free port',
-  });
 }

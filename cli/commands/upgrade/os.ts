@@ -10,7 +10,8 @@ import {
 import type { Plan } from '../../../cluster/plan/plan.ts';
 import { compileBook } from '../../../runner/book/compile.ts';
 import type { Globals } from '../../context.ts';
-import { assertFinished, operate, printLine } from '../../procedure.ts';
+import { assertFinished, operate } from '../../procedure.ts';
+import { printResult } from '../../terminal/result.ts';
 import { announce, type UpgradeFlags } from './show.ts';
 
 export async function os(context: Globals, flags: UpgradeFlags): Promise<void> {
@@ -21,7 +22,7 @@ export async function os(context: Globals, flags: UpgradeFlags): Promise<void> {
     done: true,
     machines: decision?.due.map(({ machine }) => machine) ?? [],
   };
-  if (!decision) return printLine(context, result, back ? NO_WAY_BACK : UP_TO_DATE);
+  if (!decision) return printResult(context, result, back ? NO_WAY_BACK : UP_TO_DATE);
   const { plan, due, image } = decision;
   await operate(context, flags, async operator => {
     const stage = decision.stage(operator);
@@ -32,16 +33,12 @@ export async function os(context: Globals, flags: UpgradeFlags): Promise<void> {
     announce(context, flags, { machines }, inWords(plan, due, back ? undefined : image), stage);
     if (flags.dryRun) return;
     assertFinished(await stage.run(), back ? 'the rollback' : 'the upgrade');
-    printLine(
-      context,
-      result,
-      back
-        ? 'the machines run their previous roots again'
-        : 'the new image is running. To roll back: kfs upgrade --os --back',
-    );
+    printResult(context, result, back ? ROLLED_BACK : UPGRADED);
   });
 }
 
+const UPGRADED = 'the new image is running. To roll back: kfs upgrade --os --back';
+const ROLLED_BACK = 'the machines run their previous roots again';
 const UP_TO_DATE = "the machines already run the mirror's image. For a newer one: kfs image build --fresh";
 const NO_WAY_BACK = "no machine was upgraded to the mirror's image, so there is nothing to roll back";
 

@@ -10,7 +10,8 @@ import type { Plan } from '../../../cluster/plan/plan.ts';
 import { compileBook } from '../../../runner/book/compile.ts';
 import type { Manifest } from '../../../runner/book/manifest.ts';
 import { type Globals, teller } from '../../context.ts';
-import { assertFinished, operate, printLine } from '../../procedure.ts';
+import { assertFinished, operate } from '../../procedure.ts';
+import { printResult } from '../../terminal/result.ts';
 import { announce, type UpgradeFlags } from './show.ts';
 
 export async function programs(context: Globals, flags: UpgradeFlags): Promise<void> {
@@ -18,7 +19,7 @@ export async function programs(context: Globals, flags: UpgradeFlags): Promise<v
   const manifest = await compileBook(context.book);
   const decision = decidePrograms(context.paths, manifest, back);
   if (!decision)
-    return printLine(context, { procedure: 'upgrade', done: true, changes: [] }, nothingToDo(back));
+    return printResult(context, { procedure: 'upgrade', done: true, changes: [] }, nothingToDo(back));
   const { plan, upgrade, staying } = decision;
   const { changes } = upgrade;
   if (back && !flags.dryRun) {
@@ -28,18 +29,13 @@ export async function programs(context: Globals, flags: UpgradeFlags): Promise<v
   }
   await operate(context, { ...flags, upgrades: true }, async operator => {
     const stage = decision.stage(operator);
-    announce(
-      context,
-      flags,
-      { changes, drains: drains(upgrade) },
-      inWords(manifest, plan, upgrade, staying),
-      stage,
-    );
+    const lines = inWords(manifest, plan, upgrade, staying);
+    announce(context, flags, { changes, drains: drains(upgrade) }, lines, stage);
     if (flags.dryRun) return;
     assertFinished(await stage.run(), back ? 'the rollback' : 'the upgrade');
     const hint = back ? 'Your plan now pins them' : 'To roll back: kfs upgrade --back';
     const done = changes.length > 0 ? `the cluster has these versions. ${hint}` : 'the cluster is up to date';
-    printLine(context, { procedure: 'upgrade', done: true, changes }, done);
+    printResult(context, { procedure: 'upgrade', done: true, changes }, done);
     const advice = adviceOnBackup(context.paths);
     if (advice) teller(context)(advice);
   });

@@ -1,7 +1,7 @@
 /** What both kinds of upgrade print before their first step. */
 import type { Stage } from '../../../cluster/operate/procedure/stages.ts';
 import type { Globals } from '../../context.ts';
-import { cellsText, type ProcedureFlags, printLine } from '../../procedure.ts';
+import { cellsText, type ProcedureFlags } from '../../procedure.ts';
 import { printResult } from '../../terminal/result.ts';
 
 export interface UpgradeFlags extends ProcedureFlags {
@@ -19,10 +19,7 @@ export function announce(
   stage: Stage,
 ): void {
   const text = lines.filter(Boolean).join('\n');
-  if (!dryRun) {
-    printLine(context, facts, `${text}\n`);
-    return;
-  }
-  const cells = stage.cells();
-  printResult(context, { dryRun, ...facts, cells }, `${text}\n\n${cellsText(cells)}`);
+  const cells = dryRun ? stage.cells() : undefined;
+  if (cells) printResult(context, { dryRun, ...facts, cells }, `${text}\n\n${cellsText(cells)}`);
+  else printResult(context, facts, `${text}\n\n`);
 }

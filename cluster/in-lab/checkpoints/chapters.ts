@@ -108,7 +108,7 @@ export class ChapterCheckpoints {
         if (from) await this.#relocate(statePaths(folder), from);
       });
     } finally {
-      owner.release();
+      owner?.release();
     }
     openState(this.#paths);
     // The plan of then may have other machines than the lab has now.

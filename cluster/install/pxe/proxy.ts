@@ -18,7 +18,6 @@ export interface ProxyOptions extends BootServer {
 /** Addresses and names are the router's business. */
 const COMMON = ['port=0', 'no-hosts', 'no-resolv', 'log-facility=-', 'bind-interfaces'];
 
-//#region dhcp
 export function dhcpConfig(options: ProxyOptions, expected: Expected): string {
   const { address, subnet } = options;
   return text([
@@ -34,7 +33,6 @@ export function dhcpConfig(options: ProxyOptions, expected: Expected): string {
     ),
   ]);
 }
-//#endregion
 
 /** `loaders` is the folder of the boot loaders, with a name that needs no quotes. */
 export const tftpConfig = ({ address }: BootServer, loaders: string): string =>

@@ -122,9 +122,10 @@ class Configs {
   }
 
   async has(name: string, since: string): Promise<boolean> {
+    // Somebody else may make it, as the runner of the page does.
     // Another machine may have had the name, and its config has that machine's key and disks.
     const arrival = `${name} ${since}`;
-    if (this.#made.has(arrival) || (await this.#isNewer(name, since))) return true;
+    if (this.#made.has(arrival) || (await hasConfig(this.#options.configs, name, since))) return true;
     if (Date.now() - (this.#begun.get(arrival) ?? 0) > AGAIN_MS) this.#make(name, arrival);
     return false;
   }
@@ -139,11 +140,6 @@ class Configs {
         this.#begun.set(arrival, Date.now());
       },
     );
-  }
-
-  /** Somebody else may make it, as the runner of the page does. */
-  #isNewer(name: string, since: string): Promise<boolean> {
-    return hasConfig(this.#options.configs, name, since);
   }
 }
 

@@ -5,11 +5,10 @@
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { readJson } from '../../../base/json-file.ts';
+import { readJson, replaceJson } from '../../../base/json-file.ts';
 import { withLock } from '../../../base/lock.ts';
 import type { FoundDisk } from '../../plan/choose-disks.ts';
 import type { MachineReport } from '../../plan/report.ts';
-import { replaceJson } from '../replace-json.ts';
 
 const welcomeSchema = z.object({
   /** How many more. */

@@ -2,7 +2,7 @@
 import { KfsError } from '../../../base/errors.ts';
 import type { Captured } from '../../../runner/machine/machine.ts';
 import { machineNamed } from '../../../runner/machine/named.ts';
-import { BOOK_FOLDER, type StatePaths } from '../../../runner/state.ts';
+import type { StatePaths } from '../../../runner/state.ts';
 import { environmentFor } from '../../plan/environment.ts';
 import { noProxyFor } from '../../plan/no-proxy.ts';
 import { type Plan, subjectsOf } from '../../plan/plan.ts';
@@ -37,7 +37,7 @@ export async function showControls(
 
   async function showOn(host: string): Promise<Shown[]> {
     const machine = machineNamed(host, paths);
-    const env = environmentFor(plan, paths, host, { checkout: BOOK_FOLDER });
+    const env = environmentFor(plan, paths, host);
     if (host === 'workstation') Object.assign(env, noProxyFor(env, process.env));
     const results: Shown[] = [];
     try {

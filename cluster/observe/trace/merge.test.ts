@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { assertNone } from '../../../base/testing/assert-none.ts';
+import { seeded } from '../../../base/testing/seeded.ts';
 import { RECORDINGS } from '../../../components/trace/recordings.ts';
 import { findStep } from '../../../runner/book/order.ts';
 import { manifest } from '../../testing/book.ts';
@@ -190,11 +191,7 @@ test('malformed lines are counted, and their text is not kept', () => {
 });
 
 test('whatever lines are lost, cut off, or garbled, causes come first and nothing is invented', () => {
-  let seed = 93;
-  const random = () => {
-    seed = (seed * 48_271) % 2_147_483_647;
-    return seed / 2_147_483_647;
-  };
+  const { random } = seeded(93);
   const damage = (line: Line): Line[] => {
     const at = Math.floor(random() * line.text.length);
     const [head, tail] = [line.text.slice(0, at), line.text.slice(at)];

@@ -35,34 +35,31 @@ const OUTPUT = {
   calls: '',
 };
 
-function withPrograms(state: string): string {
+type Settings = Partial<ObserverSettings> & { state?: string };
+
+function start(t: TestContext, { state = 'active', ...more }: Settings) {
   const dir = mkdtempSync(join(tmpdir(), 'kfs-observer-'));
   for (const [name, text] of Object.entries(PROGRAMS))
     writeFileSync(join(dir, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
   for (const [name, text] of Object.entries({ ...OUTPUT, state: `${state}\n`, pids: '' }))
     writeFileSync(join(dir, name), text);
-  return dir;
-}
-
-const argvIn = (dir: string) => ['env', `--chdir=${dir}`, `PATH=${dir}:${process.env.PATH}`, ...PYTHON];
-
-async function observe(
-  t: TestContext,
-  { state = 'active', ...more }: Partial<ObserverSettings> & { state?: string } = {},
-) {
-  const dir = withPrograms(state);
   const auditLog = join(dir, 'audit.log');
-  const settings: ObserverSettings = {
+  const usual: ObserverSettings = {
     namespace: NAMESPACE,
     roles: ['control', 'node'],
     units: [UNIT],
     auditLog,
     seconds: 600,
-    ...more,
   };
+  const argv = ['env', `--chdir=${dir}`, `PATH=${dir}:${process.env.PATH}`, ...PYTHON];
   const lines: Line[] = [];
-  const observer = new Observer('n1', argvIn(dir), settings, line => lines.push(line));
+  const observer = new Observer('n1', argv, { ...usual, ...more }, line => lines.push(line));
   t.after(() => observer.close().then(() => rmSync(dir, { recursive: true })));
+  return { observer, lines, dir, auditLog };
+}
+
+async function observe(t: TestContext, more: Settings = {}) {
+  const { observer, lines, dir, auditLog } = start(t, more);
   await observer.ready;
   const read = (name: string) => readFileSync(join(dir, name), 'utf8').split('\n').filter(Boolean);
   await until(t, () => read('pids').length === 3);
@@ -120,10 +117,7 @@ test('if it is killed, its programs end, and a timer is there to start the servi
 });
 
 test('it ends at its time limit, even if its input stays open', LIMIT, async t => {
-  const settings = { namespace: NAMESPACE, roles: [], units: [], auditLog: '', seconds: 1 };
-  const dir = withPrograms('active');
-  const observer = new Observer('n1', argvIn(dir), settings, () => {});
-  t.after(() => observer.close().then(() => rmSync(dir, { recursive: true })));
+  const { observer } = start(t, { roles: [], units: [], auditLog: '', seconds: 1 });
   await until(t, () => !observer.isAlive);
 });
 

@@ -120,9 +120,12 @@ export async function revoke(cluster: Cluster, person: string, namespace?: strin
 const matching = (grants: Grant[], person: string, namespace?: string): Grant[] =>
   grants.filter(one => isSamePerson(one.person, person) && one.namespace === (namespace ?? one.namespace));
 
+export const unbind = (kubectl: Kubectl, account: string, namespace: string) =>
+  kubectl(['delete', 'rolebindings', `--namespace=${namespace}`, `--selector=kfs/account=${account}`]);
+
 /** The account goes last, so that the list shows a grant until nothing is left of it. */
 async function remove({ kubectl, paths }: Cluster, { account, namespace }: Grant): Promise<void> {
-  await kubectl(['delete', 'rolebindings', `--namespace=${namespace}`, `--selector=kfs/account=${account}`]);
+  await unbind(kubectl, account, namespace);
   await kubectl(['delete', 'serviceaccount', account, AT_HOME, '--ignore-not-found']);
   rmSync(defaultFile(paths, account), { force: true });
 }
@@ -144,14 +147,8 @@ async function createAccount(kubectl: Kubectl, { person, namespace }: AccessRequ
 }
 
 async function issueToken(kubectl: Kubectl, account: string, seconds: number) {
-  const answer = await kubectl([
-    'create',
-    'token',
-    account,
-    AT_HOME,
-    `--duration=${seconds}s`,
-    '--output=json',
-  ]);
+  const options = [AT_HOME, `--duration=${seconds}s`, '--output=json'];
+  const answer = await kubectl(['create', 'token', account, ...options]);
   const { token, expirationTimestamp: expires } = tokenSchema.parse(JSON.parse(answer)).status;
   await kubectl(['annotate', 'serviceaccount', account, AT_HOME, `kfs/expires=${expires}`]);
   return { token, expires };

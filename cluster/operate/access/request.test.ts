@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { seeded } from '../../../base/testing/seeded.ts';
 import { accountPrefix, isSamePerson, readPerson, readRequest, type Typed } from './request.ts';
 
 const read = (typed: Partial<Typed>) => readRequest({ for: 'me', namespace: 'blog', ...typed });
@@ -18,11 +19,7 @@ test('a name is the same however it is spaced, composed, or capitalized', () => 
 
 test('every name gives an account whose name fits into a label', () => {
   const letters = [...'aZ9 -._@éßøİﬃ½李Я😀'];
-  let seed = 1;
-  const below = (limit: number) => {
-    seed = (seed * 48_271) % 2_147_483_647;
-    return seed % limit;
-  };
+  const { below } = seeded(1);
   for (let round = 0; round < 1000; round++) {
     const name = Array.from({ length: below(100) }, () => letters[below(letters.length)]).join('');
     assert.match(accountPrefix(name), /^[a-z0-9][-a-z0-9]{0,53}-$/, name);
@@ -36,13 +33,8 @@ test('times and amounts are read as people write them', () => {
     [90, 0.5, 30, 14, 180, 365],
   );
   const memory = (text: string) => read({ memory: text }).quota['limits.memory'];
-  assert.deepEqual(['512m', '512Mi', '4G', '1,5 GB', '2 GiB'].map(memory), [
-    '512Mi',
-    '512Mi',
-    '4096Mi',
-    '1536Mi',
-    '2048Mi',
-  ]);
+  const typed = ['512m', '512Mi', '4G', '1,5 GB', '2 GiB'];
+  assert.deepEqual(typed.map(memory), ['512Mi', '512Mi', '4096Mi', '1536Mi', '2048Mi']);
   assert.deepEqual(read({ cpu: '0.5', storage: '0' }).quota, {
     'requests.cpu': '500m',
     'requests.storage': '0Mi',
@@ -54,14 +46,11 @@ test('a mistake names its option', () => {
   const mistakes: [Partial<Typed>, RegExp][] = [
     [{ namespace: undefined }, /--for needs a namespace/],
     [{ namespace: 'my blog' }, /can't be the name of a namespace/],
-    ...['30', '3m', '2y', 'never'].map((expires): [Partial<Typed>, RegExp] => [
-      { expires },
-      /--expires .* a year/,
-    ]),
     [{ memory: '4' }, /--memory 4 isn't a size/],
     [{ memory: '100Mi' }, /less than the 256Mi/],
     [{ storage: '-1G' }, /--storage -1G isn't a size/],
     [{ cpu: '0' }, /--cpu 0/],
   ];
+  for (const expires of ['30', '3m', '2y', 'never']) mistakes.push([{ expires }, /--expires .* a year/]);
   for (const [typed, message] of mistakes) assert.throws(() => read(typed), message);
 });

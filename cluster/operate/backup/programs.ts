@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { execa, type Options } from 'execa';
 import { KfsError } from '../../../base/errors.ts';
 import { lastLine } from '../../../base/words.ts';
-import { BOOK_FOLDER, type StatePaths } from '../../../runner/state.ts';
+import type { StatePaths } from '../../../runner/state.ts';
 import { environmentFor } from '../../plan/environment.ts';
 import { loadPlan } from '../../plan/load.ts';
 
@@ -41,6 +41,10 @@ export const tellIfSlow = (tell: (line: string) => void): Disposable =>
 
 export const restic = (...words: string[]): Command => ['backup-machine', 'kfs-restic', ...words];
 
+/** Both claims are `NAMESPACE/NAME`. */
+export const restoreClaim = (backup: string, claim: string, to: string, size?: string): Command =>
+  ['restore-claim', backup, claim, to.split('/')[1]!].concat(size || []) as Command;
+
 export class BackupPrograms {
   readonly #paths: StatePaths;
   readonly #env: Record<string, string>;
@@ -53,7 +57,7 @@ export class BackupPrograms {
         next: 'follow the chapter Backups; in the lab, begin with: kfs lab backups',
       });
     this.#paths = paths;
-    this.#env = environmentFor(plan, paths, 'workstation', { checkout: BOOK_FOLDER });
+    this.#env = environmentFor(plan, paths, 'workstation');
     this.#output = output;
   }
 

@@ -56,34 +56,25 @@ async function whyNot(
   const types = await typesOf(repository, backup, parts);
   const part = parts.find(one => types.get(one) !== 'dir') ?? path;
   const type = types.get(part);
+  const usage = (what: string, next: string) => new KfsError('usage', what, { next });
+  const is = `${inside(part)} is in the backup as`;
   if (type === undefined)
-    return new KfsError(
-      'usage',
+    return usage(
       `${saved.claim} has no file or directory ${inside(path)} in the backup ${backup.id}`,
-      {
-        next: "give the path from the top of the volume, without the pod's mountPath, or name an older backup with --from",
-      },
+      "give the path from the top of the volume, without the pod's mountPath, or name an older backup with --from",
     );
-  if (type === 'file')
-    return new KfsError('usage', `${inside(part)} is in the backup as a file, so nothing is below it`, {
-      next: `restore ${inside(part)}`,
-    });
+  if (type === 'file') return usage(`${is} a file, so nothing is below it`, `restore ${inside(part)}`);
   if (type !== 'symlink')
-    return new KfsError('usage', `${inside(part)} is in the backup as a special file`, {
-      next: `restore its directory, ${inside(posix.dirname(part))}`,
-    });
+    return usage(`${is} a special file`, `restore its directory, ${inside(posix.dirname(part))}`);
   const listing = await repository.ask('ls', '--long', backup.id, part);
   const target = listing.split(`${part} -> `)[1]?.split('\n')[0] ?? '';
   const real = inside(posix.join(posix.dirname(part), target, posix.relative(part, path)));
   const isInside = /^[^/]/.test(target) && !/^\.\.(\/|$)/.test(real);
-  return new KfsError(
-    'usage',
-    `${inside(part)} is in the backup as a symbolic link${target && ` to ${target}`}`,
-    {
-      next: isInside
-        ? `restore ${real} instead`
-        : "give the path of the link's target from the top of its volume, without the pod's mountPath",
-    },
+  const outside =
+    "give the path of the link's target from the top of its volume, without the pod's mountPath";
+  return usage(
+    `${is} a symbolic link${target && ` to ${target}`}`,
+    isInside ? `restore ${real} instead` : outside,
   );
 }
 

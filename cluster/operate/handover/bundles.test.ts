@@ -1,9 +1,10 @@
 /** What goes to the cluster, and what must not. */
 
 import assert from 'node:assert/strict';
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
+import { replaceFile } from '../../../base/replace-file.ts';
 import { tempFolder } from '../../../base/testing/temp-folder.ts';
 import { programId, softwareBundle } from './bundles.ts';
 
@@ -20,8 +21,7 @@ test('of the software, only what has changed is sent', async () => {
 test('a changed file in a folder of the program makes it another program', () => {
   const folder = tempFolder();
   const file = join(folder, 'runner', 'run', 'step.ts');
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, 'one');
+  replaceFile(file, 'one');
   const before = programId(folder, ['runner']);
   assert.equal(programId(folder, ['runner']), before);
   writeFileSync(file, 'another');

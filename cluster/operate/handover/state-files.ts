@@ -3,8 +3,7 @@ import { hash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, matchesGlob } from 'node:path';
 import { z } from 'zod';
-import { readJson } from '../../../base/json-file.ts';
-import { replaceFile } from '../../../base/replace-file.ts';
+import { readJson, replaceJson } from '../../../base/json-file.ts';
 import { copyJournal } from '../../../runner/journal/copy.ts';
 import { type StatePaths, statePaths } from '../../../runner/state.ts';
 import type { Sums } from '../../../software/sums.ts';
@@ -82,8 +81,7 @@ export type Receipt = z.infer<typeof receiptSchema>;
 const receiptFile = ({ journal }: StatePaths): string => join(dirname(journal), 'away.json');
 
 export const hasReceipt = (paths: StatePaths): boolean => existsSync(receiptFile(paths));
-export const writeReceipt = (paths: StatePaths, receipt: Receipt): void =>
-  replaceFile(receiptFile(paths), JSON.stringify(receipt), 0o600);
+export const writeReceipt = (paths: StatePaths, receipt: Receipt) => replaceJson(receiptFile(paths), receipt);
 export const removeReceipt = (paths: StatePaths): void => rmSync(receiptFile(paths), { force: true });
 
 /** The receipt of the handover that began at `since`. */

@@ -6,7 +6,6 @@ import {
   existsSync,
   globSync,
   lstatSync,
-  mkdirSync,
   readdirSync,
   readFileSync,
   renameSync,
@@ -16,8 +15,9 @@ import {
   utimesSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { test } from 'node:test';
+import { replaceFile } from '../../../base/replace-file.ts';
 import { assertNone } from '../../../base/testing/assert-none.ts';
 import type { JournalEvent } from '../../../runner/events.ts';
 import { handedOverSince } from '../../../runner/journal/handover.ts';
@@ -31,12 +31,8 @@ import { Remote } from './remote.ts';
 import { workstationAndCluster } from './testing/cluster.ts';
 import { handOver, takeBack, takeBackWithoutCluster } from './transfer.ts';
 
-const away = (paths: StatePaths) =>
-  handOver(
-    paths,
-    () => {},
-    async () => [],
-  );
+const noBundles = async () => [];
+const away = (paths: StatePaths) => handOver(paths, () => {}, noBundles);
 async function back(paths: StatePaths): Promise<string> {
   const lines: string[] = [];
   await takeBack(paths, line => lines.push(line));
@@ -47,10 +43,7 @@ const has = ({ root }: StatePaths, name: string) => existsSync(join(root, name))
 const read = ({ root }: StatePaths, name: string) => readFileSync(join(root, name), 'utf8');
 const archived = (paths: StatePaths, name: string) =>
   globSync(`before-back/*/${name}`, { cwd: paths.root }).map(file => read(paths, file));
-function put({ root }: StatePaths, name: string, text: string): void {
-  mkdirSync(dirname(join(root, name)), { recursive: true });
-  writeFileSync(join(root, name), text);
-}
+const put = ({ root }: StatePaths, name: string, text: string) => replaceFile(join(root, name), text);
 
 const eventFor = (step: string) => ({ type: 'cell.accepted', at: 1, step, subject: 'n1' }) as JournalEvent;
 function record(paths: StatePaths, step: string): void {

@@ -5,7 +5,7 @@
  * changes, and only then does the other side begin. So `kfs install back` recovers from an interruption at any point.
  */
 
-import { globSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { globSync, mkdirSync, mkdtempDisposableSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { KfsError } from '../../../base/errors.ts';
@@ -19,7 +19,7 @@ import {
 } from '../../../runner/journal/handover.ts';
 import { lockJournal } from '../../../runner/journal/owner.ts';
 import { journalError } from '../../../runner/journal/sqlite-error.ts';
-import { BOOK_FOLDER, type StatePaths } from '../../../runner/state.ts';
+import type { StatePaths } from '../../../runner/state.ts';
 import { parseSums } from '../../../software/sums.ts';
 import { repairRewrittenJournal } from '../../migrations/handover.ts';
 import { adviceOnBackup } from '../../pki/unsaved.ts';
@@ -119,7 +119,7 @@ async function receiveState(paths: StatePaths, since: string, tell: Tell): Promi
     assertSound(draft, paths);
     return withPlanLock(paths.plan, () => merge(draft, paths, receipt, archive));
   });
-  renderState(loadPlan(paths.plan), paths, { checkout: BOOK_FOLDER });
+  renderState(loadPlan(paths.plan), paths);
   endHandover(paths, since);
   tell(
     `Your plan, keys, and progress are here again. The files that they replace are in ${archive}/workstation.`,
@@ -186,7 +186,7 @@ const newArchive = ({ root }: StatePaths): string =>
   join(root, 'before-back', new Date().toISOString().replaceAll(':', '-'));
 
 async function asOnlyWriter(paths: StatePaths, work: () => Promise<void>): Promise<void> {
-  const owner = lockJournal(paths.journal, 'end that runner, such as kfs start, and run this command again');
+  using _owner = lockJournal(paths.journal, 'end that runner, such as kfs start, and run this command again');
   try {
     // A command that was killed leaves its draft behind, with keys in it.
     for (const draft of globSync('.away-*', { cwd: paths.root }))
@@ -194,19 +194,13 @@ async function asOnlyWriter(paths: StatePaths, work: () => Promise<void>): Promi
     await work();
   } catch (error) {
     throw journalError(error, paths.root);
-  } finally {
-    owner.release();
   }
 }
 
 /** A folder in the state directory, where only its owner can read, for as long as `work` takes. */
 async function withDraft<T>({ root }: StatePaths, work: (draft: string) => Promise<T>): Promise<T> {
-  const draft = mkdtempSync(join(root, '.away-'));
-  try {
-    return await work(draft);
-  } finally {
-    rmSync(draft, { recursive: true, force: true });
-  }
+  using draft = mkdtempDisposableSync(join(root, '.away-'));
+  return await work(draft.path);
 }
 
 function withAdvice(error: unknown, advise: (former?: string) => string): unknown {

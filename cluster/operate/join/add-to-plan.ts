@@ -1,7 +1,6 @@
 /** Puts machines at the end of the plan: what is not said of them follows from those that are there. */
 import { assertHere } from '../../../runner/journal/handover.ts';
 import type { StatePaths } from '../../../runner/state.ts';
-import { BOOK_FOLDER } from '../../../runner/state.ts';
 import type { WrittenMachine } from '../../plan/answers.ts';
 import { planDigest, savePlan } from '../../plan/edit.ts';
 import { editMachines } from '../../plan/edit-machines.ts';
@@ -18,7 +17,7 @@ export function addToPlan(paths: StatePaths, given: Partial<WrittenMachine>[]): 
     const edits = joining.map(machine => ({ addMachine: { ...machine } }));
     const edited = editMachines(text, edits, paths.plan);
     savePlan(paths.plan, edited.text, planDigest(text));
-    renderState(edited.plan, paths, { checkout: BOOK_FOLDER });
+    renderState(edited.plan, paths);
     return joining;
   });
 }

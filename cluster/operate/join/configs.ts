@@ -2,7 +2,6 @@ import { readJournal } from '../../../runner/journal/read-journal.ts';
 import { differing } from '../../../runner/run/cells/fold.ts';
 import { History } from '../../../runner/run/cells/history.ts';
 import type { CellRef } from '../../../runner/run/cells/subjects.ts';
-import { environmentOf } from '../../../runner/run/environment.ts';
 import type { Runner } from '../../../runner/run/runner.ts';
 import { inRounds, type Obstacle, obstacleIn } from '../../../runner/run/series/rounds.ts';
 import type { Workspace } from '../../../runner/state.ts';
@@ -56,12 +55,7 @@ export async function isConfigOutdated(
   try {
     const entries = new History(journal.events()).entries(config, name);
     const then = entries.findLast(({ run }) => run?.finished?.outcome === 'done')?.run?.started.inputs ?? {};
-    const now = environmentOf(
-      { plan: loadPlan(paths.plan), rules: CLUSTER_RULES },
-      paths,
-      { on: 'workstation' },
-      name,
-    );
+    const now = CLUSTER_RULES.environment(loadPlan(paths.plan), paths, name, 'workstation');
     return differing(CLUSTER_RULES, now, then).length > 0;
   } finally {
     journal.close();

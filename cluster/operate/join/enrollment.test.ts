@@ -18,9 +18,10 @@ import { enrollmentOf } from './enrollment.ts';
 const NEW = '52:54:00:aa:bb:01';
 const OTHER = '52:54:00:aa:bb:02';
 const disk = (name: string, state = 'empty') => `disk /dev/${name} 21474836480 512 ${state} 0`;
-const description = (mac: string, ...disks: string[]) => [`card ${mac}`, ...disks].join('\n');
 
-function workstation(t: TestContext) {
+const FROM = '192.0.2.9';
+
+async function workstation(t: TestContext, welcome = 1) {
   const root = tempFolder(t);
   const paths = statePaths(root);
   const configs = join(root, 'os');
@@ -37,23 +38,24 @@ function workstation(t: TestContext) {
   const welcomes = new Welcomes(join(configs, 'install'));
   const enrollment = { ...enrollmentOf({ paths, book: root }), prepare };
   const describe = describer({ armings, welcomes, configs, enrollment, tell: line => void said.push(line) });
-  return { describe, armings, welcomes, said, asked, planOne, plan: () => loadPlan(paths.plan) };
+  if (welcome > 0) await welcomes.begin(welcome, soon());
+  const ask = (mac = NEW, disks = [disk('sda')]) => describe([`card ${mac}`, ...disks].join('\n'), FROM);
+  return { ask, armings, welcomes, said, asked, planOne, plan: () => loadPlan(paths.plan) };
 }
 
 const soon = () => new Date(Date.now() + 60_000);
 
 test('while nobody is welcome, a new machine changes nothing', async t => {
-  const { describe, plan, armings } = workstation(t);
-  assert.equal((await describe(description(NEW, disk('sda')), '192.0.2.9')).status, 200);
+  const { ask, plan, armings } = await workstation(t, 0);
+  assert.equal((await ask()).status, 200);
   assert.equal(plan().machines.length, 1);
   assert.deepEqual(await armings.expected(), []);
 });
 
 test('a welcome machine gets the next name and address, a worker’s roles, and is armed when it has a config', async t => {
-  const { describe, plan, armings, welcomes, said } = workstation(t);
-  await welcomes.begin(1, soon());
-  const text = description(NEW, disk('sda'), disk('sdb'));
-  const first = await describe(text, '192.0.2.9');
+  const { ask, plan, armings, welcomes, said } = await workstation(t);
+  const disks = [disk('sda'), disk('sdb')];
+  const first = await ask(NEW, disks);
   assert.deepEqual(first, { status: 202, text: 'this machine is n2 now, and waits for its config\n' });
   assert.match(
     said[0]!,
@@ -66,18 +68,17 @@ test('a welcome machine gets the next name and address, a worker’s roles, and 
     ['n2', '10.77.0.12', ['storage', 'node'], '/dev/sda', ['/dev/sdb']],
   );
   assert.equal(mac, NEW);
-  while ((await describe(text, '192.0.2.9')).status === 202);
+  while ((await ask(NEW, disks)).status === 202);
   const { armed } = await armings.of({ ...plan().machines[1]!, address });
-  assert.equal(armed?.address, '192.0.2.9', 'it asks from the address that it has now');
+  assert.equal(armed?.address, FROM, 'it asks from the address that it has now');
   assert.deepEqual(armed?.own, { address: '10.77.0.12/24', router: '10.77.0.1', dns: ['10.77.0.1'] });
   assert.deepEqual((await welcomes.now()).joining, {});
 });
 
 test('a machine that gets the name of one that was removed gets a config of its own', async t => {
-  const { describe, welcomes, asked, planOne } = workstation(t);
-  await welcomes.begin(2, soon());
+  const { ask, asked, planOne } = await workstation(t, 2);
   for (const mac of [NEW, OTHER]) {
-    while ((await describe(description(mac, disk('sda')), '192.0.2.9')).status === 202);
+    while ((await ask(mac)).status === 202);
     planOne();
     await sleep(5); // so that the config is older than the next request
   }
@@ -85,11 +86,8 @@ test('a machine that gets the name of one that was removed gets a config of its 
 });
 
 test('of two that ask at once, one is the last that may join', async t => {
-  const { describe, plan, welcomes } = workstation(t);
-  await welcomes.begin(1, soon());
-  const answers = await Promise.all(
-    [NEW, OTHER].map(mac => describe(description(mac, disk('sda')), '192.0.2.9')),
-  );
+  const { ask, plan } = await workstation(t);
+  const answers = await Promise.all([NEW, OTHER].map(mac => ask(mac)));
   assert.deepEqual(
     answers.map(({ status }) => status),
     [202, 200],
@@ -98,23 +96,21 @@ test('of two that ask at once, one is the last that may join', async t => {
 });
 
 test('a machine with somebody’s data is told why it may not join, and gets no installer again', async t => {
-  const { describe, plan, welcomes } = workstation(t);
-  await welcomes.begin(1, soon());
-  const pc = description(NEW, disk('sda', 'used'), disk('sdb'));
-  const { status, text } = await describe(pc, '192.0.2.9');
+  const { ask, plan, welcomes } = await workstation(t);
+  const pc = [disk('sda', 'used'), disk('sdb')];
+  const { status, text } = await ask(NEW, pc);
   assert.equal(status, 409);
   assert.match(text, /isn't empty.*\/dev\/sda, 20 GiB, in use/);
   assert.deepEqual([plan().machines.length, (await welcomes.now()).left], [1, 1]);
   assert.deepEqual((await welcomes.now()).turnedAway, [NEW]);
-  assert.equal((await describe(pc, '192.0.2.9')).status, 200, 'it is told to reboot only once');
+  assert.equal((await ask(NEW, pc)).status, 200, 'it is told to reboot only once');
   await welcomes.begin(1, soon());
-  assert.equal((await describe(description(NEW, disk('sda')), '192.0.2.9')).status, 202);
+  assert.equal((await ask()).status, 202);
 });
 
 test('the command that is printed for such a machine works with its serial number', async t => {
-  const { describe, said, welcomes } = workstation(t);
-  await welcomes.begin(1, soon());
-  await describe(description(NEW, disk('disk/by-serial/S1', 'used')), '192.0.2.9');
+  const { ask, said } = await workstation(t);
+  await ask(NEW, [disk('disk/by-serial/S1', 'used')]);
   const keys = said.at(-1)!.split('kfs plan add ')[1]!;
   assert.throws(() => parseMachine(keys), /no disk with the serial number/);
   const { notes: _, ...machine } = parseMachine(keys.replace('NUMBER', 'S1'));
@@ -127,8 +123,8 @@ test('the command that is printed for such a machine works with its serial numbe
 });
 
 test('after its time nobody is welcome', async t => {
-  const { describe, welcomes, plan } = workstation(t);
+  const { ask, welcomes, plan } = await workstation(t, 0);
   await welcomes.begin(3, new Date(Date.now() - 1));
-  assert.equal((await describe(description(NEW, disk('sda')), '192.0.2.9')).status, 200);
+  assert.equal((await ask()).status, 200);
   assert.equal(plan().machines.length, 1);
 });

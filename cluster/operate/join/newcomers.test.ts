@@ -71,15 +71,9 @@ async function installed(t: TestContext) {
       paths,
       run: async (_runner, selection, _title, { destroy, signal: halt }) => {
         erasable.push(destroy);
-        return {
-          results: await runner.series(selection, {
-            by: 'test',
-            mode: 'run',
-            destroy,
-            signal: AbortSignal.any([halt, signal ?? halt]),
-          }),
-          stopped: signal?.aborted ?? false,
-        };
+        const either = AbortSignal.any([halt, signal ?? halt]);
+        const results = await runner.series(selection, { by: 'test', mode: 'run', destroy, signal: either });
+        return { results, stopped: signal?.aborted ?? false };
       },
       tell: line => void said.push(line),
       reach: name => ({
@@ -96,22 +90,8 @@ async function installed(t: TestContext) {
     new Setbacks(paths.install).retryNow();
   };
   const stuck = () => stuckMachines(paths, PLAN);
-  return {
-    fixture,
-    runner,
-    paths,
-    disks,
-    off,
-    said,
-    erasable,
-    arm,
-    waiting,
-    look,
-    fail,
-    mend,
-    stuck,
-    log: () => linesOf(fixture, 'log'),
-  };
+  const log = () => linesOf(fixture, 'log');
+  return { fixture, runner, paths, disks, off, said, erasable, arm, waiting, look, fail, mend, stuck, log };
 }
 
 test('a machine gets its steps, is then left alone, and gets them again with a new disk', async t => {

@@ -2,16 +2,11 @@
 
 import { join } from 'node:path';
 import { z } from 'zod';
-import { readJson } from '../../../base/json-file.ts';
-import { replaceFile } from '../../../base/replace-file.ts';
+import { readJson, replaceJson } from '../../../base/json-file.ts';
 
-export interface PostponedStep {
-  step: string;
-  /** The machine that was off. */
-  subject: string;
-}
-
-const schema = z.array(z.object({ step: z.string(), subject: z.string() }));
+/** `subject` is the machine that was off. */
+const schema = z.object({ step: z.string(), subject: z.string() });
+type PostponedStep = z.infer<typeof schema>;
 
 export class Postponed {
   readonly #file: string;
@@ -30,19 +25,17 @@ export class Postponed {
     const others = (await this.#read()).filter(
       old => !steps.some(({ step, subject }) => step === old.step && subject === old.subject),
     );
-    replaceFile(this.#file, JSON.stringify([...others, ...steps]), 0o600);
+    replaceJson(this.#file, [...others, ...steps]);
   }
 
   async forget(isOver: (postponed: PostponedStep) => boolean): Promise<void> {
     const all = await this.#read();
     const left = all.filter(one => !isOver(one));
-    if (left.length < all.length) replaceFile(this.#file, JSON.stringify(left), 0o600);
+    if (left.length < all.length) replaceJson(this.#file, left);
   }
 
   async #read(): Promise<PostponedStep[]> {
-    return (
-      readJson(this.#file, schema, 'delete the file, and run `kfs run --stale` when all machines are on') ??
-      []
-    );
+    const next = 'delete the file, and run `kfs run --stale` when all machines are on';
+    return readJson(this.#file, schema.array(), next) ?? [];
   }
 }

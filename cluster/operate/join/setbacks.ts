@@ -1,9 +1,8 @@
 /** Why machines haven't joined yet, and when the next try is. In a file, so that every command and the page can tell. */
 import { join } from 'node:path';
 import { z } from 'zod';
-import { readJson } from '../../../base/json-file.ts';
+import { readJson, replaceJson } from '../../../base/json-file.ts';
 import { withLockSync } from '../../../base/lock.ts';
-import { replaceFile } from '../../../base/replace-file.ts';
 import type { Obstacle } from '../../../runner/run/series/rounds.ts';
 
 const FIRST_PAUSE_MS = 30_000;
@@ -77,9 +76,7 @@ export class Setbacks {
   }
 
   #change(change: (all: Setback[]) => Setback[]): void {
-    withLockSync(`${this.#file}.lock`, () =>
-      replaceFile(this.#file, JSON.stringify(change(this.#read())), 0o600),
-    );
+    withLockSync(`${this.#file}.lock`, () => replaceJson(this.#file, change(this.#read())));
   }
 }
 

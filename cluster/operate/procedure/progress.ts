@@ -1,9 +1,8 @@
 /** Notes how far a procedure has come, so that its command goes on after an interruption. */
-import { mkdirSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { readJson } from '../../../base/json-file.ts';
-import { replaceFile } from '../../../base/replace-file.ts';
+import { readJson, replaceJson } from '../../../base/json-file.ts';
 import type { StatePaths } from '../../../runner/state.ts';
 
 const noteSchema = z.object({ about: z.string(), at: z.number(), done: z.array(z.string()) });
@@ -12,12 +11,10 @@ const noteSchema = z.object({ about: z.string(), at: z.number(), done: z.array(z
 const LONGEST_PAUSE_MS = 24 * 60 * 60_000;
 
 export class ProcedureProgress {
-  readonly #folder: string;
   readonly #file: string;
   #note: z.infer<typeof noteSchema> | undefined;
 
   constructor({ procedures }: StatePaths, name: string) {
-    this.#folder = procedures;
     this.#file = join(procedures, `${name}.json`);
     this.#note = readJson(this.#file, noteSchema, 'delete the file, so that the command starts over');
   }
@@ -41,8 +38,7 @@ export class ProcedureProgress {
   add(...keys: string[]): void {
     const { about = '', done = [] } = this.#note ?? {};
     this.#note = { about, at: Date.now(), done: [...done, ...keys] };
-    mkdirSync(this.#folder, { recursive: true, mode: 0o700 });
-    replaceFile(this.#file, JSON.stringify(this.#note), 0o600);
+    replaceJson(this.#file, this.#note);
   }
 
   /** Writes nothing. The next `add` saves the note without these. */

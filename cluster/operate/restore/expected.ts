@@ -2,8 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { readJsonIfIntact } from '../../../base/json-file.ts';
-import { replaceFile } from '../../../base/replace-file.ts';
+import { readJsonIfIntact, replaceJson } from '../../../base/json-file.ts';
 import type { StatePaths } from '../../../runner/state.ts';
 import { chooseBackup, contentSchema, contentsOf, type Repository } from '../backup/catalog.ts';
 import type { Restored } from './report.ts';
@@ -17,7 +16,7 @@ export async function expectedOf(paths: StatePaths, repository: Repository, id: 
   if (!noted) {
     const backup = await chooseBackup(repository, id);
     noted = { volumes: await contentsOf(repository, backup), since: new Date(backup.time) };
-    replaceFile(file, JSON.stringify(noted), 0o600);
+    replaceJson(file, noted);
   }
   return { ...noted, lost: lostFiles(paths) };
 }

@@ -17,6 +17,7 @@ const object = (kind: string, name: string, spec: object, status: object, owner?
 });
 const claim = (name: string) =>
   object('PersistentVolumeClaim', name, { volumeName: name }, { phase: 'Bound' });
+const set = (name: string) => object('StatefulSet', name, { replicas: 1 }, {});
 const missing = (outcomes: Outcome[]) => missingIn(outcomes).map(({ name }) => name);
 const pod = (owner: [string, string], state: object, claimName = 'photos') =>
   object(
@@ -26,6 +27,11 @@ const pod = (owner: [string, string], state: object, claimName = 'photos') =>
     { containerStatuses: [{ ready: 'running' in state, state }] },
     owner,
   );
+/** A StatefulSet whose pod waits for this claim. */
+const waiting = (name: string, claimName: string) => [
+  set(name),
+  pod(['StatefulSet', name], { waiting: { reason: 'ContainerCreating' } }, claimName),
+];
 const saved = (name: string, path: string | null) => ({
   ...{ volume: name, claim: `home/${name}`, class: 'block', size: '1Gi', volumeMode: 'Filesystem' },
   path,
@@ -54,8 +60,7 @@ test("a pod that only the backup's etcd reports as running isn't back", () => {
 
 test('a workload that is missing comes with its reason', () => {
   const outcomes = report([
-    object('StatefulSet', 'films', { replicas: 1 }, {}),
-    pod(['StatefulSet', 'films'], { waiting: { reason: 'ContainerCreating' } }, 'nas'),
+    ...waiting('films', 'nas'),
     object('DaemonSet', 'agent', {}, { desiredNumberScheduled: 1 }),
     pod(['DaemonSet', 'agent'], { waiting: { reason: 'ImagePullBackOff' } }),
   ]);
@@ -72,10 +77,7 @@ test('a workload that is missing comes with its reason', () => {
 });
 
 test("a claim that isn't in the backup fails the restore with its workload, unless the reader has marked it", () => {
-  const films = [
-    object('StatefulSet', 'films', { replicas: 1 }, {}),
-    pod(['StatefulSet', 'films'], { waiting: { reason: 'ContainerCreating' } }, 'nas'),
-  ];
+  const films = waiting('films', 'nas');
   const volumes = [
     { ...saved('photos', '/block/a'), saved: true, partly: false },
     { ...saved('nas', null), saved: false, partly: false },
@@ -97,7 +99,7 @@ test('only a claim that had a volume at the time of the backup can be missing', 
 
 test("only a rehearsal excuses a failed pull, and never one from the cluster's own registry", () => {
   const pulling = (name: string, image: string, field = 'containerStatuses') => [
-    object('StatefulSet', name, { replicas: 1 }, {}),
+    set(name),
     {
       ...pod(['StatefulSet', name], {}),
       status: { [field]: [{ ready: false, image, state: { waiting: { reason: 'ImagePullBackOff' } } }] },
@@ -107,7 +109,7 @@ test("only a rehearsal excuses a failed pull, and never one from the cluster's o
     ...pulling('public', 'docker.io/library/redis:8'),
     ...pulling('init', 'busybox', 'initContainerStatuses'),
     ...pulling('own', 'registry.home.internal:5000/hello:1'),
-    object('StatefulSet', 'podless', { replicas: 1 }, {}),
+    set('podless'),
   ];
   assert.equal(missing(report(items)).length, 4);
   const rehearsed = report(items, undefined, [], { onlyRegistry: 'registry.home.internal:5000' });
@@ -129,11 +131,7 @@ test('lost files are named with their claim or without one, and fail the restore
 });
 
 test("an excluded claim is reported as empty, doesn't fail the restore, and its pods are awaited", () => {
-  const items = [
-    claim('films'),
-    object('StatefulSet', 'player', { replicas: 1 }, {}),
-    pod(['StatefulSet', 'player'], { waiting: { reason: 'ContainerCreating' } }, 'films'),
-  ];
+  const items = [claim('films'), ...waiting('player', 'films')];
   const volumes = [{ ...saved('films', null), excluded: '/block/f', saved: false, partly: false }];
   const [films, player] = outcomesOf(JSON.stringify({ items }), { volumes, lost: [], since });
   assert.deepEqual([films!.back, missing([films!])], [false, []]);

@@ -84,19 +84,9 @@ export function outcomesOf(listing: string, restored: Restored): Outcome[] {
   const claims = items
     .filter(one => one.kind === 'PersistentVolumeClaim' && hadVolume(one, restored))
     .map(one => claimOutcome(one, restored));
-  const lost: Outcome[] = restored.volumes.flatMap(({ claim, waived }) =>
-    claim && !claims.some(({ name }) => name === claim)
-      ? [
-          {
-            kind: 'claim',
-            name: claim,
-            back: false,
-            detail: "etcd's snapshot lacks it",
-            ...excusedIf(waived),
-          },
-        ]
-      : [],
-  );
+  const lost = restored.volumes
+    .filter(({ claim }) => claim && !claims.some(({ name }) => name === claim))
+    .map(({ claim, waived }) => gone(claim!, "etcd's snapshot lacks it", excusedIf(waived)));
   const unsaved = claims.filter(claim => claim.unsaved);
   const others = restored.lost.filter(file => !restored.volumes.some(one => one.claim && isIn(one, file)));
   if (others.length > 0)
@@ -106,6 +96,14 @@ export function outcomesOf(listing: string, restored: Restored): Outcome[] {
     .map(one => workloadOutcome(one, podsOf(one, items), unsaved, restored));
   return [...claims, ...lost, ...workloads];
 }
+
+const gone = (name: string, detail: string, more: Partial<Outcome> = {}): Outcome => ({
+  kind: 'claim',
+  name,
+  back: false,
+  detail,
+  ...more,
+});
 
 const excusedIf = (condition: boolean | undefined) => (condition ? { excused: true as const } : {});
 
@@ -120,42 +118,17 @@ const lossInWords = (files: string[]): string =>
   `files are lost: ${files.slice(0, 3).join(', ')}${files.length > 3 ? `, and ${files.length - 3} more` : ''}`;
 
 function claimOutcome(claim: ClusterObject, { volumes, lost }: Restored): Outcome {
-  const [kind, name] = ['claim', nameOf(claim)];
+  const name = nameOf(claim);
   const saved = volumes.find(volume => volume.claim === name);
   if (saved?.excluded)
-    return {
-      kind,
-      name,
-      back: false,
-      detail: "it's empty: its label kfs/backup=no excluded it",
-      empty: true,
-      excused: true,
-    };
+    return gone(name, "it's empty: its label kfs/backup=no excluded it", { empty: true, excused: true });
   if (!saved?.path || (saved.waived && !saved.saved && !saved.partly))
-    return {
-      kind,
-      name,
-      back: false,
-      detail: "it isn't in the backup",
-      unsaved: true,
-      ...excusedIf(saved?.waived),
-    };
-  if (!saved.saved)
-    return {
-      kind,
-      name,
-      back: false,
-      detail: `the backup has failed to save ${saved.partly ? 'all of ' : ''}it`,
-    };
+    return gone(name, "it isn't in the backup", { unsaved: true, ...excusedIf(saved?.waived) });
+  if (!saved.saved) return gone(name, `the backup has failed to save ${saved.partly ? 'all of ' : ''}it`);
   const files = lost.filter(file => isIn(saved, file)).map(file => file.slice(saved.path!.length) || '/');
-  if (files.length > 0) return { kind, name, back: false, detail: lossInWords(files) };
-  const back = claim.status.phase === 'Bound';
-  return {
-    kind,
-    name,
-    back,
-    detail: back ? `${saved.size} of class ${saved.class}` : `it's ${claim.status.phase}`,
-  };
+  if (files.length > 0) return gone(name, lossInWords(files));
+  if (claim.status.phase !== 'Bound') return gone(name, `it's ${claim.status.phase}`);
+  return { kind: 'claim', name, back: true, detail: `${saved.size} of class ${saved.class}` };
 }
 
 function podsOf(owner: ClusterObject, items: ClusterObject[]): ClusterObject[] {
@@ -184,13 +157,8 @@ function workloadOutcome(
   if (outcome.back) return { ...outcome, detail: count };
   const needed = unsaved.filter(({ name }) => pods.flatMap(claimsOf).includes(name));
   const missing = needed.find(({ excused }) => !excused) ?? needed[0];
-  if (missing)
-    return {
-      ...outcome,
-      detail: `${count}: it needs the claim ${missing.name}`,
-      unsaved: true,
-      ...excusedIf(missing.excused),
-    };
+  const detail = `${count}: it needs the claim ${missing?.name}`;
+  if (missing) return { ...outcome, detail, unsaved: true, ...excusedIf(missing.excused) };
   const waiting = pods.filter(pod => !isReady(pod));
   const reason = waiting.flatMap(reasonsOf)[0];
   const isCutOff =

@@ -2,6 +2,7 @@
 import { KfsError } from '../../../base/errors.ts';
 import { type Backup, contentsOf, listBackups, type SavedVolume } from '../backup/catalog.ts';
 import type { BackupPrograms } from '../backup/programs.ts';
+import { restoreClaim } from '../backup/programs.ts';
 import type { KubeObject } from './objects.ts';
 import { parseObjects } from './trash.ts';
 
@@ -31,7 +32,7 @@ export function backupsOver(programs: BackupPrograms): Backups {
       ),
     restore: ({ id }, claim, size) =>
       programs.run(
-        ['restore-claim', id, claim, claim.split('/')[1]!, ...(size ? [size] : [])],
+        restoreClaim(id, claim, claim, size),
         new KfsError('step-failed', `${claim} isn't restored whole`, {
           next: 'correct what the lines above say, then run the same command again',
         }),

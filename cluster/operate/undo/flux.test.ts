@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { replaceFile } from '../../../base/replace-file.ts';
 import { statePaths } from '../../../runner/state.ts';
 import { testFolder } from '../../../software/testing/folder.ts';
 import type { Plan } from '../../plan/plan.ts';
@@ -11,9 +11,8 @@ test("a restore suspends Flux only for Flux's own namespaces, and stops if it ca
   const paths = statePaths(testFolder(t));
   const plan = { gitops: { namespaces: ['feeds'] } } as Plan;
   const told: string[] = [];
-  const install = (script: string) => writeFileSync(join(paths.bin, 'gitops'), script, { mode: 0o755 });
+  const install = (script: string) => replaceFile(join(paths.bin, 'gitops'), script, 0o755);
   const suspend = (namespace: string) => suspendFluxFor(namespace, plan, paths, line => told.push(line));
-  mkdirSync(paths.bin);
   install('#!/bin/sh\necho "$1"\n');
   await suspend('news');
   await suspend('feeds');

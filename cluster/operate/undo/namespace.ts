@@ -64,15 +64,8 @@ export async function planNamespace({ api, trash, backups }: Means, from?: strin
   await awaitDeletion(api);
   await awaitTrashing(api);
   const [present, contents] = await Promise.all([api.find('Namespace', name), trash.contents()]);
-  const source = await chooseSource({
-    name,
-    from,
-    present,
-    trash,
-    contents,
-    backups,
-    tell: api.session.tell,
-  });
+  const { tell } = api.session;
+  const source = await chooseSource({ name, from, present, trash, contents, backups, tell });
   const successor = present?.metadata.uid === source.namespace.metadata.uid ? undefined : present;
   const objects = source.objects.filter(isWanted);
   const wanted = objects.filter(object => !isClaim(object) && !isSnapshot(object));

@@ -3,6 +3,7 @@
 import { execa } from 'execa';
 import { z } from 'zod';
 import { KfsError } from '../../../base/errors.ts';
+import { shellQuote } from '../../../base/shell-word.ts';
 import { lastLine } from '../../../base/words.ts';
 import type { StatePaths } from '../../../runner/state.ts';
 import type { Plan } from '../../plan/plan.ts';
@@ -84,8 +85,6 @@ export function parseObjects(text: string): KubeObject[] {
 export const claimOf = ({ claim }: { claim?: KubeObject }): string | undefined =>
   claim && `${claim.metadata.namespace}/${claim.metadata.name}`;
 
-const quoted = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`;
-
 /** On the first machine that responds and has the trash's service. */
 export async function findTrash(
   plan: Plan,
@@ -93,7 +92,7 @@ export async function findTrash(
   signal: AbortSignal,
 ): Promise<Trash | undefined> {
   const ssh = (machine: string, words: string[]) =>
-    execa('ssh', ['-n', '-F', paths.sshConfig, machine, 'sudo', ...words.map(quoted)], {
+    execa('ssh', ['-n', '-F', paths.sshConfig, machine, 'sudo', ...words.map(shellQuote)], {
       reject: false,
       cancelSignal: signal,
     });
@@ -125,16 +124,8 @@ const trashOver = (run: (...words: string[]) => Promise<string>): Trash => ({
   erase: async names => void (await run('kfs-trash', 'erase', ...names)),
   async snapshots(namespace) {
     const mentions = ['grep', '--quiet', '--fixed-strings', `/registry/namespaces/${namespace}`, '{}', ';'];
-    const found = await run(
-      'find',
-      SNAPSHOTS,
-      '-name',
-      'etcd-*Z.db',
-      '-exec',
-      ...mentions,
-      '-printf',
-      '%f\\n',
-    );
+    const find = ['find', SNAPSHOTS, '-name', 'etcd-*Z.db'];
+    const found = await run(...find, '-exec', ...mentions, '-printf', '%f\\n');
     return found.split('\n').filter(Boolean);
   },
   objects: async (namespace, file) =>

@@ -1,6 +1,6 @@
 /** What an upgrade refuses, what it has to do, and when it notes its way back. Deciding writes nothing. */
 
-import { KfsError } from '../../../base/errors.ts';
+import { KfsError, notAmong } from '../../../base/errors.ts';
 import type { Manifest } from '../../../runner/book/manifest.ts';
 import { assertHere } from '../../../runner/journal/handover.ts';
 import { machineNamed } from '../../../runner/machine/named.ts';
@@ -98,7 +98,5 @@ function chosen({ machines }: Plan, on: string[] | undefined): string[] {
   const names = machines.map(({ name }) => name);
   const unknown = on?.find(name => !names.includes(name));
   if (unknown === undefined) return names.filter(name => on?.includes(name) ?? true);
-  throw new KfsError('usage', `the plan has no machine ${unknown}`, {
-    next: `use one of these: ${names.join(', ')}`,
-  });
+  throw notAmong(`the plan has no machine ${unknown}`, names);
 }

@@ -1,10 +1,8 @@
 /** Remembers the versions before the last upgrade, and writes them into the plan again. */
-import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { KfsError } from '../../../base/errors.ts';
-import { readJson } from '../../../base/json-file.ts';
-import { replaceFile } from '../../../base/replace-file.ts';
+import { readJson, replaceJson } from '../../../base/json-file.ts';
 import type { StatePaths } from '../../../runner/state.ts';
 import { editPlan } from '../../plan/edit.ts';
 import { PlanError } from '../../plan/load.ts';
@@ -25,10 +23,7 @@ const fileIn = ({ upgrades }: StatePaths): string => join(upgrades, 'last.json')
 export const readLastUpgrade = (paths: StatePaths): LastUpgrade | undefined =>
   readJson(fileIn(paths), schema, 'delete the file, and name the versions for a rollback in your plan');
 
-export function writeLastUpgrade(paths: StatePaths, last: LastUpgrade): void {
-  mkdirSync(paths.upgrades, { recursive: true, mode: 0o700 });
-  replaceFile(fileIn(paths), JSON.stringify(last), 0o600);
-}
+export const writeLastUpgrade = (paths: StatePaths, last: LastUpgrade) => replaceJson(fileIn(paths), last);
 
 const imageFileIn = ({ upgrades }: StatePaths): string => join(upgrades, 'image.json');
 
@@ -36,10 +31,7 @@ const imageFileIn = ({ upgrades }: StatePaths): string => join(upgrades, 'image.
 export const readLastImage = (paths: StatePaths): string | undefined =>
   readJson(imageFileIn(paths), z.string(), 'delete the file');
 
-export function writeLastImage(paths: StatePaths, digest: string): void {
-  mkdirSync(paths.upgrades, { recursive: true, mode: 0o700 });
-  replaceFile(imageFileIn(paths), JSON.stringify(digest), 0o600);
-}
+export const writeLastImage = (paths: StatePaths, digest: string) => replaceJson(imageFileIn(paths), digest);
 
 /** An upgrade that continues an unfinished one keeps that one's way back. */
 export function begun(last: LastUpgrade | undefined, changes: Change[]): LastUpgrade {

@@ -1,8 +1,9 @@
 /** A book of a few steps, a state directory with a real journal, and the root of the machine n1. */
 
-import { mkdirSync, utimesSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { utimesSync } from 'node:fs';
+import { join } from 'node:path';
 import type { TestContext } from 'node:test';
+import { replaceFile } from '../../../../base/replace-file.ts';
 import { compileBook } from '../../../../runner/book/compile.ts';
 import type { Manifest } from '../../../../runner/book/manifest.ts';
 import { bookFolder } from '../../../../runner/book/testing/books.ts';
@@ -13,6 +14,7 @@ import { type StatePaths, statePaths } from '../../../../runner/state.ts';
 import { CLUSTER_RULES } from '../../../plan/for-runner.ts';
 import { loadPlan } from '../../../plan/load.ts';
 import { ONE } from '../../../plan/testing/plans.ts';
+import { runOf } from '../../../testing/finished.ts';
 import { explainMachine } from '../explain.ts';
 import { readInventory } from '../inventory.ts';
 import { findingsOf, type Item } from '../model/model.ts';
@@ -46,8 +48,7 @@ export class TestCluster {
   /** A file of the state directory, which is older than any run unless it's `new`. */
   keep(file: string, contents: string | Buffer, age: 'old' | 'new' = 'old'): void {
     const path = join(this.paths.root, file);
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, contents);
+    replaceFile(path, contents);
     if (age === 'old') utimesSync(path, 1, 1);
   }
 
@@ -57,26 +58,11 @@ export class TestCluster {
     for (const id of ids) {
       const step = this.#manifest.steps.find(one => one.id === id)!;
       const common = { at: Date.now() - 60_000, run: `run-${++this.#runs}` };
-      const inputs = inputsOf({ plan: loadPlan(this.paths.plan), rules: CLUSTER_RULES }, this.paths)(
-        step,
-        'n1',
-      );
-      const { kind, digest } = step;
-      journal.keepText(digest, step);
-      journal.append({
-        type: 'run.started',
-        ...common,
-        step: id,
-        kind,
-        subject: 'n1',
-        identity,
-        digest,
-        inputs,
-        mode: 'run',
-        by: 'cli',
-      });
-      if (outcome !== 'proven') journal.append({ type: 'run.shipped', ...common, bootId: 'boot' });
-      journal.append({ type: 'run.finished', ...common, outcome, reason: '' });
+      const inputs = inputsOf({ plan: loadPlan(this.paths.plan), rules: CLUSTER_RULES }, this.paths);
+      const events = runOf(step, { ...common, subject: 'n1', identity, inputs: inputs(step, 'n1') }, outcome);
+      if (outcome !== 'proven') events.splice(1, 0, { type: 'run.shipped', ...common, bootId: 'boot' });
+      journal.keepText(step.digest, step);
+      for (const event of events) journal.append(event);
     }
     journal.close();
   }

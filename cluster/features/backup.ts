@@ -102,7 +102,7 @@ export const backupFeature: Feature = {
     next: 'add `backup.target` to the plan, or run `kfs lab backups`',
     lines: 'backup:\n  target: rest:https://attic.example.org:8000/home\n',
   },
-  need: () => ({ oneNode: 200 }),
+  need: () => ({ oneNode: 100 }),
   rules: [backupRule, backupDiskRule],
   warnings: [portAsDirectory, plan => multicastName(plan.backup?.target, 'backup', 'target')],
   variables: [

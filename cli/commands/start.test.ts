@@ -7,6 +7,7 @@ import { after, type TestContext, test } from 'node:test';
 import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { ONE, replaced } from '../../cluster/plan/testing/plans.ts';
 import { assertFails, kfsIn, ownBook, served } from '../../cluster/testing/kfs.ts';
+import { compileBook } from '../../runner/book/compile.ts';
 import { fence } from '../../runner/book/testing/books.ts';
 import { readAddress } from '../../runner/server/address-file.ts';
 import { addressOf, fetchRaw, Visitor } from '../../runner/server/testing/visitor.ts';
@@ -58,10 +59,10 @@ test('the second start builds nothing, and has another token', LIMIT, async t =>
 test('Ctrl-C leaves a running step running, and the next start finds it', LIMIT, async t => {
   const first = await start(t);
   const page = new Visitor(addressOf(first.url));
-  const { book: info } = await page.enter();
-  const digest = info.steps[0]?.digest;
+  await page.enter();
+  const { digest } = (await compileBook(book)).steps[0]!;
   const asked = { type: 'run', request: 1, step: 'long', subject: 'workstation', mode: 'run' } as const;
-  page.say({ ...asked, digest: digest! });
+  page.say({ ...asked, digest });
   await page.until(() =>
     page.messages.some(message => message.type === 'event' && message.event.type === 'run.shipped'),
   );

@@ -80,7 +80,7 @@ function Grid({ text, status, chapter, machine }: Filter) {
   );
   const machines = machine ? [machine] : subjectsOf(state).filter(name => !status || having.has(name));
   const isWanted = ({ id, heading }: StepInfo) =>
-    `${id} ${heading.text}`.toLowerCase().includes(text.trim().toLowerCase()) &&
+    `${id} ${heading}`.toLowerCase().includes(text.trim().toLowerCase()) &&
     (!(status || machine) || cellsOf(state, id).some(fits));
   const groups = (state.book?.chapters ?? [])
     .filter(({ slug }) => !chapter || slug === chapter)

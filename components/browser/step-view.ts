@@ -44,7 +44,11 @@ export function stepView(state: State, id: string, digest: string, now: number) 
     rows,
     status: URGENCY.find(status => rows.some(row => row.status === status)) ?? 'none',
     notice: state.book ? noticeOf(state, step, digest) : '',
-    canRun: state.link === 'on' && step?.digest === digest && !isPlanBroken(state),
+    canRun:
+      state.link === 'on' &&
+      step !== undefined &&
+      digest.startsWith(step.digestPrefix) &&
+      !isPlanBroken(state),
     /** What "Run on all" runs. */
     together: open.length > 1 && !step?.destroys ? open : [],
     canRunToHere: open.length > 0 && above.some(({ status }) => !isComplete(status)),
@@ -53,7 +57,7 @@ export function stepView(state: State, id: string, digest: string, now: number) 
 
 function noticeOf(state: State, step: StepInfo | undefined, digest: string): string {
   if (!step) return 'The book has changed and no longer has this step. Reload the page.';
-  if (step.digest !== digest)
+  if (!digest.startsWith(step.digestPrefix))
     return 'This step has changed in the book. Reload the page to see and run the new text.';
   if (cellsOf(state, step.id).length > 0) return '';
   return state.plan ? noSubjectWords(step) : `This step runs on machines. ${WHERE_MACHINES_ARE_NAMED}`;

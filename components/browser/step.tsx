@@ -240,7 +240,7 @@ function Values({ step }: { step: string }) {
   const subjects = cells.map(({ subject }) => subject);
   const subject = subjects.includes(picked) ? picked : subjects[0];
   const { value } = useAnswer(isOpen && subject ? { type: 'values', step, subject } : undefined, cells);
-  if (!subject || !store.value.steps.get(step)?.variables.length) return null;
+  if (!subject || !store.value.steps.get(step)?.hasVariables) return null;
   const values = Object.entries(value?.values ?? {}).map(([name, text]) => [
     `\`$${name}\``,
     text ? <code>{text}</code> : <em>empty</em>,

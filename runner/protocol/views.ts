@@ -16,7 +16,6 @@ export const STEP_FIELDS = [
   'either',
   'turn',
   'destroys',
-  'handsMs',
   'notRun',
   'when',
   'labOnly',
@@ -24,16 +23,15 @@ export const STEP_FIELDS = [
   'asked',
   'lesson',
   'byHand',
-  'digest',
-  'variables',
-  'needs',
-  'reboots',
-  'heading',
 ] as const;
 
 /** A step without its text: the page has that already. */
 export interface StepInfo extends Pick<Step, (typeof STEP_FIELDS)[number]> {
+  /** Enough to notice a change. A run names the whole digest, which the page has with the text. */
+  digestPrefix: string;
+  heading: string;
   hasCheck: boolean;
+  hasVariables: boolean;
 }
 export interface ChapterInfo {
   slug: string;

@@ -20,7 +20,10 @@ export function bookInfo(manifest: Manifest): BookInfo {
 
 const stepInfo = (step: Step): StepInfo => ({
   ...pick(step, STEP_FIELDS),
+  digestPrefix: step.digest.slice(0, 12),
+  heading: step.heading.text,
   hasCheck: step.check !== undefined,
+  hasVariables: step.variables.length > 0,
 });
 
 const pick = <T extends object, Key extends keyof T>(from: T, keys: readonly Key[]) =>

@@ -43,7 +43,8 @@ export class Client implements Page, Outlet, Asker {
 
   send(message: ServerMessage): void {
     if (this.#tooSlow()) return;
-    this.#socket.send(JSON.stringify(message));
+    // Only the welcome is worth it, and a burst of others would queue behind the compressor.
+    this.#socket.send(JSON.stringify(message), { compress: message.type === 'welcome' });
   }
 
   roomy(): boolean {
@@ -52,7 +53,7 @@ export class Client implements Page, Outlet, Asker {
 
   output(stream: number, offset: number, bytes: Uint8Array): void {
     const frame = encodeFrame({ kind: FRAME.output, stream, offset, bytes });
-    this.#socket.send(frame, () => {
+    this.#socket.send(frame, { compress: false }, () => {
       if (this.roomy()) this.#pumps.get(stream)?.kick();
     });
   }

@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { test } from 'node:test';
+import { compileBook } from '../book/compile.ts';
 import { CLOSE, MAX_MESSAGE, WINDOW } from '../protocol/messages.ts';
 import { testBook } from '../run/testing/book.ts';
 import { testPlan } from '../run/testing/plan.ts';
+import { CHECKOUT } from '../state.ts';
 import { BOOK, type Fixture, runMessage, serverFixture } from './testing/server-fixture.ts';
 import type { Visitor } from './testing/visitor.ts';
 
@@ -26,6 +29,13 @@ test('a page learns of the book without its texts, runs a step, and every page s
     two.messages.some(message => message.type === 'event' && message.cell?.status === 'done'),
   );
   assert.deepEqual(starters(fixture), ['page']);
+});
+
+test('a page of this book is welcomed with at most 50 kB on the wire', async () => {
+  await using fixture = await serverFixture(await compileBook(CHECKOUT));
+  const visitor = fixture.visit();
+  const [[{ socket }]] = await Promise.all([once(visitor.socket, 'upgrade'), visitor.enter()]);
+  assert.ok(socket.bytesRead < 50_000, `${socket.bytesRead} bytes`);
 });
 
 const refusals: [string, Record<string, unknown> & { type: string }, string][] = [
@@ -68,7 +78,7 @@ test('after the book changed, the digest of the old text is refused and the new 
   const changed = book.steps[0]!;
   fixture.runner.setManifest(book);
   fixture.server.hub.announceBook();
-  assert.equal((await visitor.hears('book')).book.steps[0]?.digest, changed.digest);
+  assert.equal((await visitor.hears('book')).book.steps[0]?.digestPrefix, changed.digest.slice(0, 12));
   assert.equal((await visitor.ask(ask)).reason, 'step-changed');
   assert.equal((await visitor.ask({ ...ask, digest: changed.digest })).type, 'reply');
 });

@@ -24,7 +24,7 @@ export function openSockets(endpoint: Endpoint, hub: Hub) {
   const sockets = new WebSocketServer({
     noServer: true,
     maxPayload: MAX_MESSAGE,
-    perMessageDeflate: false,
+    perMessageDeflate: true,
     handleProtocols: () => SUBPROTOCOL,
   });
   const alive = new WeakSet<WebSocket>();

@@ -8,7 +8,8 @@ import type { Chapter, Manifest, Step } from '../../runner/book/manifest.ts';
 import { ofLab } from '../../runner/plan.ts';
 import { exportChapter } from '../../runner/publish/export/script.ts';
 import { type Exported, writeScripts } from '../../runner/publish/export/write.ts';
-import { subjectsOfStep } from '../../runner/run/cells/subjects.ts';
+import { Book } from '../../runner/run/cells/subjects.ts';
+import { environmentsOf } from '../../runner/run/environment.ts';
 import { type Globals, globals } from '../context.ts';
 import { rulesOf } from '../open-book.ts';
 import { printResult } from '../terminal/result.ts';
@@ -47,12 +48,12 @@ async function exportBook(wanted: string | undefined, out: string, at: Globals):
   const { compileBook } = await import('../../runner/book/compile.ts');
   const manifest = await compileBook(book);
   const plan = rules.load(paths);
+  const planned = new Book(manifest, plan, rules);
   const source = {
     steps: manifest.steps.filter(step => !step.asked && !step.undoes && (!step.labOnly || ofLab(plan))),
-    subjectsOf: (step: Step): string[] => subjectsOfStep(step, plan),
+    subjectsOf: ({ id }: Step) => planned.subjects(id),
     renderEnv,
-    environment: ({ on }: { on: string }, subject: string) =>
-      rules.environment(plan, paths, subject, on === 'workstation' ? 'workstation' : 'machine'),
+    environment: environmentsOf(planned, paths),
   };
   const known = [...manifest.chapters, ...pagesOf(manifest)];
   const asked = chaptersOf(manifest, wanted);

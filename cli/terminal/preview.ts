@@ -2,6 +2,7 @@
 import { count } from '../../base/words.ts';
 import { stepById } from '../../runner/book/order.ts';
 import type { RunMode } from '../../runner/events.ts';
+import { environmentsOf } from '../../runner/run/environment.ts';
 import type { Foreseen, Runner, Selection } from '../../runner/run/runner.ts';
 import { type Globals, paint } from '../context.ts';
 import { table } from './table.ts';
@@ -15,15 +16,20 @@ export function printPreview(
   context: Globals,
 ): void {
   const cells = runner.foresee(selection, mode);
-  const rows = cells.filter(({ does }) => does === 'run').map(cell => describe(runner, cell));
+  const environments = environmentsOf({ plan: runner.plan(), rules: runner.rules }, context.paths);
+  const rows = cells.filter(({ does }) => does === 'run').map(cell => describe(runner, environments, cell));
   if (context.json) process.stdout.write(`${JSON.stringify(rows, null, 2)}\n`);
   else process.stdout.write((verbose ? rows.map(fullText).join('') : lines(rows)) + summary(cells, rows));
 }
 
-function describe(runner: Runner, { does: _, why = '', ...cell }: Foreseen) {
+function describe(
+  runner: Runner,
+  environments: ReturnType<typeof environmentsOf>,
+  { does: _, why = '', ...cell }: Foreseen,
+) {
   const step = stepById(runner.manifest(), cell.step);
   const host = step.on === 'workstation' ? 'workstation' : cell.subject;
-  const environment = runner.environment(cell.step, cell.subject);
+  const environment = environments(step, cell.subject);
   return {
     ...cell,
     why,

@@ -22,15 +22,19 @@ export function environmentOf(
   return rules.environment(plan, paths, subject, on);
 }
 
-/** The values of the variables that a step uses; one environment a subject and host is made, once. */
-export function inputsOf(planned: Planned, paths: StatePaths): Inputs {
+/** For many cells at once: each environment is made once, because that reads the pins of all builds. */
+export function environmentsOf(planned: Planned, paths: StatePaths) {
   const made = new Map<string, Record<string, string>>();
-  return (step, subject) => {
+  return (step: Pick<Step, 'on'>, subject: string): Record<string, string> => {
     const key = `${hostOf(step, subject)} ${subject}`;
-    const env = made.get(key) ?? environmentOf(planned, paths, step, subject);
-    made.set(key, env);
-    return usedBy(step, env);
+    return made.get(key) ?? made.set(key, environmentOf(planned, paths, step, subject)).get(key)!;
   };
+}
+
+/** The values of the variables that a step uses. */
+export function inputsOf(planned: Planned, paths: StatePaths): Inputs {
+  const environment = environmentsOf(planned, paths);
+  return (step, subject) => usedBy(step, environment(step, subject));
 }
 
 /** Those of an environment's variables that the step uses and that are set. */

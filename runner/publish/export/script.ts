@@ -37,12 +37,10 @@ export function exportChapter(source: Source): Map<string, string> {
   const cells = source.steps
     .filter(step => source.chapter.steps.includes(step.id) && !step.unless)
     .flatMap(step => source.subjectsOf(step).map(subject => ({ step, subject })));
-  const hosts = [...new Set(cells.map(hostOf))];
-  return new Map(hosts.map(host => [host, hostScript(host, cells, source)]));
+  return new Map([...Map.groupBy(cells, hostOf)].map(([host, own]) => [host, hostScript(host, own, source)]));
 }
 
-function hostScript(host: string, cells: readonly Cell[], source: Source): string {
-  const own = cells.filter(cell => hostOf(cell) === host);
+function hostScript(host: string, own: readonly Cell[], source: Source): string {
   const base = source.environment({ on: host === 'workstation' ? host : 'all' }, host);
   const waited = new Set<string>();
   return [
@@ -97,9 +95,9 @@ function stepPart(
   const { step, subject } = cell;
   const title = subject === hostOf(cell) ? step.heading.text : `${step.heading.text} (for ${subject})`;
   const opening = ['kfs_step', step.id, step.kind, step.digest.slice(0, 16), shellQuote(title || step.id)];
-  const values = Object.entries(source.environment(step, subject)).filter(
-    ([name, value]) => base[name] !== value,
-  );
+  const environment = source.environment(step, subject);
+  const values =
+    environment === base ? [] : Object.entries(environment).filter(([name, value]) => base[name] !== value);
   const settings = [
     ...(subject === hostOf(cell) ? [] : [`kfs_subject=${shellQuote(subject)}`]),
     ...(values.length

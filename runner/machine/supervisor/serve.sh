@@ -16,7 +16,7 @@
 #
 #   job      boot id, limit (ms), window, working directory     script   the text, as `bash -euo pipefail script`
 #   session  PATH, HOME and the like of the login               env      exports for the script (may hold secrets)
-#   out      what the terminal showed: raw bytes, no more
+#   out      what the terminal showed: raw bytes, no more       timing   script(1)'s log, for a full disk
 #   in       FIFO, read by the terminal                         ctl      FIFO, read by the supervisor
 #   alive    FIFO that the supervisor holds open: end of file on it means that the supervisor is gone
 #   pid      of the supervisor      stage   of the session leader in the terminal      unit   systemd's, if any

@@ -1,19 +1,17 @@
 /** Installed by npm into an empty folder, from the packed package and from a git URL: the first chapter runs there. */
 
 import assert from 'node:assert/strict';
-import { execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
-import { test } from 'node:test';
+import { describe, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { promisify } from 'node:util';
+import { execa } from 'execa';
 import { tempFolder } from '../base/testing/temp-folder.ts';
 import { CHECKOUT } from '../runner/state.ts';
+import { firstLine } from './support/first-line.ts';
 
 /** npm fetches everything anew, twice; on a busy host that takes long. */
-const PATIENCE = { timeout: 20 * 60_000 };
+const PATIENCE = { timeout: 40 * 60_000 };
 const CHAPTER = 'before/how-to-read';
 const folder = tempFolder();
 
@@ -26,7 +24,7 @@ const env = {
 const state = join(folder, 'data', 'kfs');
 
 async function run(cwd: string, program: string, ...args: string[]): Promise<string> {
-  return (await promisify(execFile)(program, args, { cwd, env, maxBuffer: 64 * 1024 * 1024 })).stdout;
+  return (await execa(program, args, { cwd, env, extendEnv: false })).stdout;
 }
 
 async function install(name: string, what: string): Promise<string> {
@@ -49,43 +47,40 @@ const states = async (project: string): Promise<string[]> => {
   return cells.map(({ status }: { status: string }) => status);
 };
 
-test(
-  'the packed package serves the book and runs its first chapter, and writes nothing where it is',
-  PATIENCE,
-  async () => {
+describe('kfs where npm has installed it', PATIENCE, () => {
+  test('the packed package serves the book and runs its first chapter, and writes nothing where it is', async () => {
     const packed = await run(CHECKOUT, 'npm', 'pack', '--json', '--pack-destination', folder);
     const [{ filename }] = JSON.parse(packed);
     const project = await install('packed', join(folder, filename));
     const before = installed(project);
 
-    const book = spawn('npx', ['kfs', 'start', '--json', '--no-open', '--no-lab', '--port', '0'], {
+    const npx = execa({
       cwd: project,
       env,
-      stdio: ['ignore', 'pipe', 'inherit'],
+      extendEnv: false,
+      stdin: 'ignore',
+      stderr: 'inherit',
+      reject: false,
     });
-    const [line] = await once(createInterface(book.stdout), 'line');
-    const said = JSON.parse(line as string);
+    const book = npx`npx kfs start --json --no-open --no-lab --port 0`;
+    const said = JSON.parse(await firstLine(book.stdout));
     assert.equal(said.state, state);
     const page = await fetch(new URL(`/${CHAPTER}/`, said.url));
     assert.match(await page.text(), /data-step="first-step"/);
     process.kill(said.pid, 'SIGINT');
-    await once(book, 'exit');
+    await book;
 
     await run(project, 'npx', 'kfs', 'run', CHAPTER);
     assert.deepEqual(new Set(await states(project)), new Set(['done']));
     const completion = await run(project, 'npx', 'kfs', 'complete', 'bash');
     assert.ok(completion.includes(join(env.XDG_CACHE_HOME, 'kfs', 'installed', 'current', 'kfs')));
     assert.deepEqual(installed(project), before);
-  },
-);
+  });
 
-test(
-  'another version beside it, from the git URL, finds the same progress and goes on',
-  PATIENCE,
-  async () => {
+  test('another version beside it, from the git URL, finds the same progress and goes on', async () => {
     const project = await install('from-git', `git+${pathToFileURL(CHECKOUT)}`);
     assert.deepEqual(new Set(await states(project)), new Set(['done']), 'nothing is stale');
     await run(project, 'npx', 'kfs', 'run', CHAPTER);
     assert.deepEqual(readdirSync(join(folder, 'data')), ['kfs']);
-  },
-);
+  });
+});

@@ -1,12 +1,12 @@
 /** `npm run picture`: takes the README's picture of the recorded failover, and the cover's picture for shared links. */
-import { once } from 'node:events';
+
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import { openChromium } from '../runner/publish/pdf/chromium.ts';
 import { CHECKOUT, DEFAULT_STATE } from '../runner/state.ts';
+import { firstLine } from './support/first-line.ts';
 
 const PICTURES = join(CHECKOUT, 'public', 'pictures');
 /** The versions would make the picture go stale. */
@@ -20,19 +20,14 @@ const state = mkdtempSync(join(tmpdir(), 'kfs-picture-'));
 const sites = join(DEFAULT_STATE, 'site');
 mkdirSync(sites, { recursive: true, mode: 0o700 });
 symlinkSync(sites, join(state, 'site'));
-const kfs = (...words: string[]) =>
-  execa(join(CHECKOUT, 'kfs'), ['--state', state, ...words], { stderr: 'inherit' });
-const runner = kfs('start', '--json', '--no-open', '--no-lab', '--port', '0');
+const words = ['--state', state, 'start', '--json', '--no-open', '--no-lab', '--port', '0'];
+const runner = execa(join(CHECKOUT, 'kfs'), words, { stderr: 'inherit', reject: false });
 try {
-  const [line] = await Promise.race([
-    once(createInterface(runner.stdout), 'line'),
-    runner.then(() => ['{}']),
-  ]);
-  await photograph(JSON.parse(line).url);
+  await photograph(JSON.parse(await firstLine(runner.stdout)).url);
   console.log(`wrote the pictures in ${PICTURES}`);
 } finally {
   runner.kill('SIGINT');
-  await runner.catch(() => {});
+  await runner;
   rmSync(state, { recursive: true, force: true });
 }
 

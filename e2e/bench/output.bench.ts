@@ -8,7 +8,7 @@ import { addressOf, Visitor } from '../../runner/server/testing/visitor.ts';
 import { alternately, median, notRun, print, printLoad, timed } from './support/figures.ts';
 import { FLOOD, floodCommand, RIG_BOOK } from './support/rig.ts';
 import { openTestbed } from './support/testbed.ts';
-import { cannotGetWetty, Wetty } from './support/wetty.ts';
+import { cannotGetWetty, startWetty, type Wetty } from './support/wetty.ts';
 
 const TITLE = '100 MB of output over ssh';
 const ROUNDS = { rounds: 3, seconds: 20, warm: 0 };
@@ -81,12 +81,12 @@ else {
   const page = new Visitor(addressOf(await testbed.startRig()));
   await page.enter();
   const noPeer = await cannotGetWetty();
-  const wetty = noPeer ? undefined : await Wetty.start(testbed.sshd, floodCommand(FLOOD));
+  const wetty = noPeer ? undefined : await startWetty(testbed.sshd, floodCommand(FLOOD));
   const works = { step: () => throughStep(page), terminal: () => throughTerminal(page) };
   const times = wetty
     ? await alternately({ ...works, peer: () => throughWetty(wetty) }, ROUNDS)
     : { ...(await alternately(works, ROUNDS)), peer: [] };
-  await wetty?.[Symbol.asyncDispose]();
+  await wetty?.end();
   const beside = wetty && { peer: { name: 'WeTTY', value: median(times.peer) }, goal: { ratio: 1 } };
   for (const [way, name] of Object.entries(WAYS)) {
     const value = median(times[way as keyof typeof WAYS]);

@@ -3,15 +3,21 @@
 import { choose, readBenchmark } from '../../cluster/observe/cis/controls.ts';
 import { type Shown, showControls } from '../../cluster/observe/cis/run.ts';
 import { CHECKOUT } from '../../runner/state.ts';
-import type { Counts } from '../harness/suite.ts';
+import { failure, PASSED, sumOf } from '../harness/suite.ts';
 import type { BookLab } from './book-lab.ts';
 
-export async function countControls({ plan, paths }: BookLab): Promise<Counts> {
+export async function countControls(lab: BookLab): Promise<void> {
   process.stdout.write('\nthe CIS benchmark\n');
   const benchmark = readBenchmark(CHECKOUT)!;
-  const shown = await showControls({ plan, paths }, benchmark, choose(benchmark, []), print);
-  const failed = shown.filter(({ holds }) => !holds).length;
-  return { passed: shown.length - failed, failed };
+  const shown = await showControls(
+    { plan: lab.plan, paths: lab.paths },
+    benchmark,
+    choose(benchmark, []),
+    print,
+  );
+  lab.add(
+    sumOf(...shown.map(({ control, host, holds }) => (holds ? PASSED : failure(`${control.id} ${host}`)))),
+  );
 }
 
 function print({ control, host, holds, output }: Shown): void {

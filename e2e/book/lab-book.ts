@@ -11,7 +11,7 @@ import { compileBook } from '../../runner/book/compile.ts';
 import type { Manifest } from '../../runner/book/manifest.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { NFS } from '../harness/packages.ts';
-import { type Suite, type SuiteContext, sumOf } from '../harness/suite.ts';
+import type { Suite, SuiteContext } from '../harness/suite.ts';
 import { searchSecrets, watchMachine } from '../secrets/after-run.ts';
 import { type BookLab, UP } from './book-lab.ts';
 import { countControls } from './cis.ts';
@@ -87,10 +87,9 @@ async function bookInLab(lab: BookLab, { fresh, full }: Length): Promise<void> {
       ...STOPPED_SERVICES,
     });
     if (!watch) return;
-    const controls = await countControls(lab);
+    await countControls(lab).catch(goOn);
     await lab.runBook(...CONFORMANCE, '--force').catch(goOn);
-    console.log('\nsecrets, after all that');
-    lab.add(sumOf(controls, await searchSecrets(lab, watch, [record])));
+    await searchSecrets(lab, watch, [record]);
   } finally {
     await watch?.end();
   }

@@ -1,20 +1,16 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
+import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { compileChapter } from '../../runner/book/chapter.ts';
 import { statePaths } from '../../runner/state.ts';
 import { Reader } from './reader.ts';
 
-const state = mkdtempSync(join(tmpdir(), 'kfs-reader-'));
+after(() => reader.closeTerminals());
+const state = tempFolder();
 const reader = new Reader(state, join(state, 'terminals.log'), new AbortController().signal);
 const isThere = (file: string) => existsSync(join(statePaths(state).work, file));
-
-after(() => {
-  reader.closeTerminals();
-  rmSync(state, { recursive: true, force: true });
-});
 
 function paste(meta: string, text: string): Promise<void> {
   const { steps } = compileChapter(`\`\`\`sh ${meta} on="workstation"\n${text}\n\`\`\`\n`, 'c.mdx');

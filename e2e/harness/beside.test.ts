@@ -4,17 +4,14 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { beginBeside } from './beside.ts';
+import type { SuiteResult } from './run-suite.ts';
 
 const logOf = (t: TestContext): string => join(tempFolder(t), 'log');
 
 test('a suite beside the others tells what it has counted, and its output is kept', async t => {
   const log = logOf(t);
-  const suite = beginBeside<{ name: string; passed: number; failed: number }[]>(
-    ['test', 'lint', '--only', 'record'],
-    log,
-    new AbortController().signal,
-  );
-  const [result] = (await suite.finish()) ?? [];
+  const finish = beginBeside<SuiteResult[]>(['test', 'lint', '--only', 'record'], log, t.signal);
+  const [result] = (await finish()) ?? [];
   assert.equal(result?.name, 'lint');
   assert.ok(result.passed + result.failed > 0);
   assert.match(readFileSync(log, 'utf8'), /── record/);
@@ -23,8 +20,8 @@ test('a suite beside the others tells what it has counted, and its output is kep
 
 test('one that ends without a word has told nothing, and one that is stopped ends', async t => {
   const stop = new AbortController();
-  assert.equal(await beginBeside(['test', 'no-such-suite'], logOf(t), stop.signal).finish(), undefined);
-  const suite = beginBeside(['test', 'lint'], logOf(t), stop.signal);
+  assert.equal(await beginBeside(['test', 'no-such-suite'], logOf(t), stop.signal)(), undefined);
+  const finish = beginBeside(['test', 'lint'], logOf(t), stop.signal);
   stop.abort();
-  assert.equal(await suite.finish(), undefined);
+  assert.equal(await finish(), undefined);
 });

@@ -9,13 +9,11 @@ import { CHECKOUT } from '../../runner/state.ts';
 const MAIN = join(CHECKOUT, 'cli', 'main.ts');
 const LOOK_MS = 500;
 
-export interface Beside<Result> {
-  /** Prints what it has printed, and what it still prints, to its end; resolves with what it has told. */
-  finish(): Promise<Result | undefined>;
-}
-
-/** Starts `kfs` with these arguments. What it prints goes to the file `log`; what it tells, by `process.send`, is its result. */
-export function beginBeside<Result>(args: string[], log: string, signal: AbortSignal): Beside<Result> {
+/**
+ * Starts `kfs` with these arguments, and its output in the file `log`. The function that is returned prints that to its
+ * end, and resolves with what `kfs` has told by `process.send`.
+ */
+export function beginBeside<Result>(args: string[], log: string, signal: AbortSignal) {
   mkdirSync(dirname(log), { recursive: true });
   writeFileSync(log, '');
   let told: Result | undefined;
@@ -34,24 +32,15 @@ export function beginBeside<Result>(args: string[], log: string, signal: AbortSi
     told = ipcOutput[0] as Result | undefined;
     over = true;
   });
-  return {
-    finish: async () => {
-      for (let start = 0, last = false; !last; ) {
-        last = over;
-        start += await print(log, start);
-        if (!last) await sleep(LOOK_MS);
+  return async (): Promise<Result | undefined> => {
+    for (let start = 0, last = false; !last; ) {
+      last = over;
+      for await (const chunk of createReadStream(log, { start })) {
+        process.stdout.write(chunk);
+        start += chunk.length;
       }
-      return told;
-    },
+      if (!last) await sleep(LOOK_MS);
+    }
+    return told;
   };
-}
-
-/** Prints a file from a byte on; resolves with how many bytes there were. */
-async function print(file: string, start: number): Promise<number> {
-  let bytes = 0;
-  for await (const chunk of createReadStream(file, { start })) {
-    process.stdout.write(chunk);
-    bytes += chunk.length;
-  }
-  return bytes;
 }

@@ -44,9 +44,10 @@ const filesWith = (filter = ''): string[] =>
 /** Only Debian has the package, and the tests also pass without it. */
 async function offerHeadlessShell(): Promise<void> {
   if (!existsSync('/usr/lib/chromium/chromium')) return;
-  const say = (text: string) => process.stdout.write(`${text}\n`);
-  await ensurePackages([HEADLESS_SHELL], say).catch(() =>
-    say(`These tests use the full Chromium. They're faster with the package ${HEADLESS_SHELL.package}.`),
+  await ensurePackages([HEADLESS_SHELL], console.log).catch(() =>
+    console.log(
+      `These tests use the full Chromium. They're faster with the package ${HEADLESS_SHELL.package}.`,
+    ),
   );
 }
 
@@ -60,13 +61,7 @@ export const browserSuite: Suite = {
   async run({ output, signal, filter }) {
     await offerHeadlessShell();
     const report = join(output, 'report.json');
-    const args = [
-      'test',
-      '--config',
-      'e2e/playwright.config.ts',
-      '--reporter=list,json',
-      ...filesWith(filter),
-    ];
+    const args = ['test', '--config=e2e/playwright.config.ts', '--reporter=list,json', ...filesWith(filter)];
     const { status, strays } = await runOffline(tool('playwright'), args, signal, {
       PLAYWRIGHT_JSON_OUTPUT_NAME: report,
     });

@@ -23,7 +23,8 @@ test('a suite that does not exist is a mistake on the command line, and the name
 
 test('--only leaves out every suite without such a test, and is a mistake if that leaves none', () => {
   assert.deepEqual(chosen([], { only: 'harness/choose', full: true }), ['unit']);
-  assert.deepEqual(chosen([], { only: 'lab/lab.test' }), ['integration']);
+  for (const only of ['lab/lab.test', 'software/image.test'])
+    assert.deepEqual(chosen([], { only }), ['integration']);
   assert.deepEqual(chosen(['slow', 'aged'], { only: 'etcd' }), ['slow']);
   assert.throws(() => chosen([], { only: 'no-such-thing', full: true }), { code: 'usage' });
   assert.throws(() => chosen(['unit'], { only: 'run.spec' }), {

@@ -21,9 +21,7 @@ export async function runOffline(
   const report = join(folder.path, 'strays');
   const offline = ['--net', 'sh', OFFLINE, report];
   if ((await execa('unshare', [...offline, 'true'], { reject: false })).failed) {
-    process.stdout.write(
-      "These tests use the host's network, because a namespace for them needs root and nft.\n",
-    );
+    console.log("These tests use the host's network, because a namespace for them needs root and nft.");
     return { status: await runCommand(command, args, signal, environment), strays: [] };
   }
   const status = await runCommand('unshare', [...offline, command, ...args], signal, environment);

@@ -55,7 +55,7 @@ test('a pass belongs to its edition: it outlasts a change of the code, but not o
 
 test('a new file is an uncommitted change, and a new pass is none', t => {
   const checkout = testFolder(t);
-  execaSync('git', ['init', checkout]);
+  git(checkout, 'init');
   mkdirSync(join(checkout, 'content'));
   writeFileSync(join(checkout, PASSES), '{}');
   assert.equal(hasUncommitted(checkout), false);

@@ -4,12 +4,10 @@ import { outcomeOf } from './run-suite.ts';
 import { countCommands, NOTHING, runCommand, type Suite } from './suite.ts';
 
 const context = { output: '', signal: new AbortController().signal };
-const GOOD: Suite = {
-  name: 'a',
-  about: '',
-  scope: 'quick',
-  run: context => countCommands([['true', []]], context),
-};
+const runs = (script: string): Pick<Suite, 'run'> => ({
+  run: context => countCommands([['bash', ['-c', script]]], context),
+});
+const GOOD: Suite = { name: 'a', about: '', scope: 'quick', ...runs('true') };
 const HOUR = 3_600_000;
 
 const hangs: Suite['run'] = ({ signal }) =>
@@ -20,12 +18,8 @@ const cases: [string, Partial<Suite>, number, RegExp][] = [
   ["doesn't end", { run: hangs }, 10, /didn't end within/],
   ['throws', { run: () => Promise.reject(new Error('no disk')) }, HOUR, /no disk/],
   ['runs nothing', { run: async () => NOTHING }, HOUR, /ran no test/],
-  [
-    'has a command that fails',
-    { run: context => countCommands([['false', []]], context) },
-    HOUR,
-    /false.*status 1/,
-  ],
+  ['has a command that fails', runs('exit 3'), HOUR, /bash.*status 3/],
+  ['has a command that is killed', runs('kill -KILL $$'), HOUR, /status 137/],
 ];
 for (const [what, change, withinMs, cause] of cases)
   test(`a suite that ${what} has failed, and the cause is named`, async () => {

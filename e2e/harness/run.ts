@@ -21,8 +21,6 @@ export interface RunOptions {
   only?: string;
 }
 
-const say = (text: string): void => void process.stdout.write(`${text}\n`);
-
 /** A short suite changes no file of the checkout, unless it runs for a release. */
 const isNoted = (suite: Suite, { only, release = false }: RunOptions): boolean =>
   only === undefined && (release || isLong(suite));
@@ -55,11 +53,12 @@ export async function runSuites(
 /** If packages are missing and can't be installed, the reader gets one line for all of them, before any suite runs. */
 async function installNeeds(suites: Suite[]): Promise<void> {
   const needs = suites.flatMap(({ needs = [] }) => needs);
-  await ensurePackages([...new Set([...WORKSTATION, ...needs])], say).catch(error => {
+  await ensurePackages([...new Set([...WORKSTATION, ...needs])], console.log).catch(error => {
     if (missingPackages(needs).length > 0) throw error;
-    say(formatError(error));
+    console.log(formatError(error));
   });
-  if (process.getuid?.() !== 0) await borrowTools(['unshare']).catch(error => say(formatError(error)));
+  if (process.getuid?.() !== 0)
+    await borrowTools(['unshare']).catch(error => console.log(formatError(error)));
 }
 
 async function runHere(
@@ -74,7 +73,7 @@ async function runHere(
   const context = { output: outputFolder(suite.name), signal, filter, full, fresh: fresh || full, keep };
   const tested = isNoted(suite, options) && underTest();
   const result = await runSuite(suite, context, deadline);
-  if (tested && !signal.aborted) say(noteResult(result, tested));
+  if (tested && !signal.aborted) console.log(noteResult(result, tested));
   return result;
 }
 
@@ -100,8 +99,10 @@ function runBeside(
     ...(options.only ? ['--only', options.only] : []),
     ...(['full', 'fresh', 'keep'] as const).filter(flag => options[flag]).map(flag => `--${flag}`),
   ];
-  say(`\n── ${name}  runs beside the other suites. Its output is in ${log} and will appear here later.`);
-  const suite = beginBeside<SuiteResult[]>(['test', name, ...args], log, signal);
+  console.log(
+    `\n── ${name}  runs beside the other suites. Its output is in ${log} and will appear here later.`,
+  );
+  const finish = beginBeside<SuiteResult[]>(['test', name, ...args], log, signal);
   return async () =>
-    (await suite.finish())?.[0] ?? { name, durationMs: 0, ...failure(`ended without a result. Read ${log}`) };
+    (await finish())?.[0] ?? { name, durationMs: 0, ...failure(`ended without a result. Read ${log}`) };
 }

@@ -6,12 +6,9 @@ import { execa } from 'execa';
 import type { HostPackage } from '../../base/host-packages.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 
-export interface Counts {
+export interface Outcome {
   passed: number;
   failed: number;
-}
-
-export interface Outcome extends Counts {
   /** What has failed, a line each, where the suite can tell. */
   failures?: string[];
 }
@@ -54,8 +51,8 @@ export interface SuiteContext {
   keep?: boolean;
 }
 
-export const NOTHING: Counts = { passed: 0, failed: 0 };
-export const PASSED: Counts = { passed: 1, failed: 0 };
+export const NOTHING: Outcome = { passed: 0, failed: 0 };
+export const PASSED: Outcome = { passed: 1, failed: 0 };
 
 /** Adds a failed test for each line. */
 export const withFailures = (outcome: Outcome, lines: string[]): Outcome => ({
@@ -107,7 +104,7 @@ export async function runCommand(
   return result.exitCode;
 }
 
-/** Counts of a list of commands, each a test of its own. */
+/** Each command is a test of its own. */
 export async function countCommands(commands: [string, string[]][], context: SuiteContext): Promise<Outcome> {
   const failures: string[] = [];
   for (const [command, args] of commands) {

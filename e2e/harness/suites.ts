@@ -45,11 +45,10 @@ import { unitSuite } from './unit.ts';
 /** TypeScript 7, which is many times faster. Astro still needs version 6. */
 const TSC = join(CHECKOUT, 'node_modules/typescript-native/bin/tsc');
 
-const TYPE_CHECKS: [string, string[]][] = [
-  [TSC, ['-p', 'runner']],
-  [TSC, ['-p', 'components/browser']],
-  [TSC, ['-p', 'e2e']],
-];
+const TYPE_CHECKS = ['runner', 'components/browser', 'e2e'].map((project): [string, string[]] => [
+  TSC,
+  ['-p', project],
+]);
 const SITE_CHECK: [string, string[]] = [tool('astro'), ['check', '--minimumFailingSeverity', 'error']];
 
 const LINT: Part[] = [

@@ -6,7 +6,7 @@ import type { Requirement } from '../../runner/publish/release/requirements.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { isLong } from './release.ts';
 import type { SuiteResult } from './run-suite.ts';
-import { type Counts, type Suite, sumOf } from './suite.ts';
+import { type Outcome, type Suite, sumOf } from './suite.ts';
 
 /** Of a suite's failures. */
 const MOST_NAMED = 50;
@@ -36,7 +36,7 @@ export function dueOf(suites: Suite[]): string {
   return `The release still needs about ${time}: ${suites.map(({ name }) => name).join(', ')}\n`;
 }
 
-const inWords = ({ passed, failed }: Counts): string => `${passed} passed, ${failed} failed`;
+const inWords = ({ passed, failed }: Outcome): string => `${passed} passed, ${failed} failed`;
 
 /** The last line is read by continuous integration: `N passed, N failed`. */
 export function summaryOf(results: SuiteResult[]): string {

@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { noLab } from '../../lab/testing/support.ts';
+import { UP } from '../book/book-lab.ts';
 import { runCommand } from './suite.ts';
 import { inTemporaryFolder } from './temporary.ts';
 
@@ -11,15 +12,7 @@ test('a lab and a file that a test has left are gone', { skip: noLab, timeout: 6
   const folder = await inTemporaryFolder(async environment => {
     const state = mkdtempSync(join(environment.TMPDIR!, 'left-'));
     writeFileSync(join(state, 'file'), '');
-    assert.equal(
-      await runCommand(
-        './kfs',
-        ['--state', state, 'lab', 'up', '--closed', '--no-power'],
-        signal,
-        environment,
-      ),
-      0,
-    );
+    assert.equal(await runCommand('./kfs', ['--state', state, ...UP], signal, environment), 0);
     assert.ok(existsSync(environment.TMPDIR!));
     return environment.TMPDIR!;
   });

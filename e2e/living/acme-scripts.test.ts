@@ -73,7 +73,7 @@ stand_in date 'test "$*" != +%s || set -- --date="$DAY days" +%s; exec /usr/bin/
 serve() {
   openssl req -x509 -newkey ed25519 -noenc -keyout key -out crt -subj /CN=x -days "$1" -addext "subjectAltName=DNS:$2" 2> /dev/null
   openssl s_server -accept 443 -cert crt -key key -www > /dev/null 2>&1 &
-  until (: < /dev/tcp/127.0.0.1/443) 2> /dev/null; do sleep 0.05; done
+  await_port 443
 }
 stop() { kill $!; wait $! || true; }
 on_day() { said=$(DAY=$1 sh -eu /run/etc/kfs/cluster.d/acme.sh 2>&1) && echo "ok $said" || echo "BAD $said"; }

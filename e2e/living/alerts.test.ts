@@ -22,7 +22,6 @@ tls.createServer({ key: fs.readFileSync('key'), cert: fs.readFileSync('/run/etc/
 
 const ENV = {
   NTFY: await builtFile('ntfy'),
-  NODE: process.execPath,
   MACHINES,
   MAIL,
   KFS_ALERTS_SERVER: 'http://127.0.0.1:8090/lab',
@@ -36,13 +35,10 @@ const ENV = {
   KFS_ADDRESSES: '127.0.0.11 127.0.0.12 127.0.0.13',
 };
 
-const AWAIT = 'await() { until (: > "/dev/tcp/127.0.0.1/$1") 2> /dev/null; do sleep 0.1; done; }';
-
 /** n2 of three machines. `rounds` prints the titles of the messages that its rounds have sent. */
-const CLUSTER = `${AWAIT}
-serve() { "$NTFY" serve --config=/dev/null --cache-file=cache.db --listen-http=127.0.0.1:8090 >&2 & server=$!; await 8090; }
+const CLUSTER = `serve() { "$NTFY" serve --config=/dev/null --cache-file=cache.db --listen-http=127.0.0.1:8090 >&2 & server=$!; await_port 8090; }
 serve
-"$NODE" -e "$MACHINES" & await 9190
+"$NODE" -e "$MACHINES" & await_port 9190
 ${steps('alerts-send', 'alerts-program', 'alerts-timer')}
 mkdir /var/lib/kfs-alerts /run/etc/kfs/{status.d,cluster.d}
 echo well | tee 127.0.0.11 > 127.0.0.13
@@ -110,11 +106,10 @@ echo unwell > 127.0.0.13; tomorrow; rounds 2; messages | jq -rs '.[-1].message'`
 
 test('an e-mail goes out over TLS, with a login as Windows saves it', async () => {
   const seen = await onMachine(
-    String.raw`${AWAIT}
-mkdir -p /run/etc/kfs/alerts
+    String.raw`mkdir -p /run/etc/kfs/alerts
 openssl req -x509 -newkey rsa:2048 -noenc -subj /CN=localhost -keyout key -out /run/etc/kfs/alerts/server.pem
 printf '\xef\xbb\xbf%s\r\n' 'me:a "b" \c' > /run/etc/kfs/alerts/login
-"$NODE" -e "$MAIL" & await 465
+"$NODE" -e "$MAIL" & await_port 465
 ${steps('alerts-send')}
 grep -E '^(/me|RCPT|Subject|This)' mail`,
     { ...ENV, KFS_ALERTS_SERVER: 'smtps://localhost:465', KFS_ALERTS_EMAIL: 'me@example.org' },
@@ -151,7 +146,7 @@ test('a redirect or a login page is a failure, and a token alone is a login', as
   const seen = await inCluster(`"$NODE" -e 'http.createServer(({ url, headers }, response) => {
   fs.writeFileSync("login", atob(headers.authorization.slice(6)));
   response.writeHead(Number(url.slice(1)), { location: "/" }).end(url === "/200" ? "<html>" : "");
-}).listen(8080, "127.0.0.1")' & await 8080
+}).listen(8080, "127.0.0.1")' & await_port 8080
 mkdir -p /run/etc/kfs/alerts; echo tk_a > /run/etc/kfs/alerts/login
 for status in 301 200; do
   echo "SERVER=http://127.0.0.1:8080/$status" >> /run/etc/kfs/alerts.env

@@ -25,10 +25,7 @@ await 'grep -sqx 0 priority'
 answer 127.0.0.1 500; await 'test "$(grep -c 127.0.0.2 asked)" -gt 1'
 answer 127.0.0.2 200; await 'grep -qx -- -50 priority'
 answer 127.0.0.1 200; await 'grep -qx 0 priority'`,
-    {
-      NODE: process.execPath,
-      SERVERS,
-    },
+    { SERVERS },
   );
   assert.deepEqual(seen, ['0', '0', '-50', '0']);
 });

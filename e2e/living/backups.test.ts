@@ -113,7 +113,7 @@ serve() {
   stop_server
   "$SERVER" --append-only --htpasswd-file=users --path=target --listen=127.0.0.1:8000 "$@" > /dev/null 2>&1 &
   server=$!
-  until (: > /dev/tcp/127.0.0.1/8000) 2> /dev/null; do sleep 0.1; done
+  await_port 8000
 }
 hourly() { unshare --mount kfs-backup >&2 || true; }
 now() { touch /run/kfs-backup.now; hourly; }
@@ -341,7 +341,7 @@ test('the backup lists the claims with its own certificate, and leaves an API se
 mkdir -p /run/etc/kubernetes/pki; cd /run/etc/kubernetes/pki
 openssl req -x509 -newkey ed25519 -noenc -subj /CN=localhost -keyout backup.key -out backup.crt; cp backup.crt ca.crt
 "$NODE" -e "$HANGING_API" > /dev/null & cd /run/test
-until (: > /dev/tcp/127.0.0.1/6443) 2> /dev/null; do sleep 0.1; done
+await_port 6443
 now; status`);
   assert.deepEqual(seen, [WELL]);
 });

@@ -1,7 +1,7 @@
 /** The test `databases` of `kfs-status`, with the answers of an API server. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { onMachine, steps } from './machine.ts';
+import { clusterTest } from './machine.ts';
 
 const pod = (namespace: string, status = 'True') => ({
   metadata: { namespace, labels: { 'cnpg.io/cluster': 'db' } },
@@ -13,12 +13,7 @@ const cluster = (namespace: string, annotations?: object) => ({
 });
 const OPERATOR = pod('cnpg-system');
 
-function status(...lists: object[][]): Promise<string[]> {
-  const script = `${steps('operators-status')}
-mkdir -p /run/etc/kubernetes/pki; stand_in curl 'echo "$LISTS"'
-sh -eu /run/etc/kfs/cluster.d/databases.sh 2>&1 || echo BAD`;
-  return onMachine(script, { LISTS: lists.map(items => JSON.stringify({ items })).join('') });
-}
+const status = (...lists: object[][]) => clusterTest('operators-status', 'databases', lists);
 
 test("a database counts by its ready pods, whatever its status says, and a hibernating one doesn't count", async () => {
   const clusters = [cluster('a'), cluster('b', { 'cnpg.io/hibernation': 'on' })];

@@ -5,9 +5,7 @@ import { test } from 'node:test';
 import { builtFile } from '../../software/built-file.ts';
 import { check, DOOR, run, SITES, withApi } from './door.ts';
 
-const ENV = {
-  CONFORMANCE: dirname(await builtFile('gateway-conformance', 'conformance.test')),
-};
+const ENV = { CONFORMANCE: dirname(await builtFile('gateway-conformance', 'conformance.test')) };
 
 test('the door serves both kinds of route with a verified certificate, and only for the sites of the plan', async () => {
   const seen = await withApi(

@@ -4,17 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
-import { compileBook } from '../../runner/book/compile.ts';
 import { stepById } from '../../runner/book/order.ts';
-import { CHECKOUT } from '../../runner/state.ts';
-
-const manifest = await compileBook(CHECKOUT);
+import { book } from './machine.ts';
 
 /** Whether `lessons-only` passes in a clone of an empty repository, after these commands. */
 async function passesAfter(commands: string): Promise<boolean> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-lessons-'));
   const options = { cwd: folder.path, env: { KFS_STATE: folder.path, GIT_CONFIG_GLOBAL: '/dev/null' } };
-  const prepare = `${stepById(manifest, 'gitops-lessons').text}
+  const prepare = `${stepById(book, 'gitops-lessons').text}
     git() { command git -c user.name=reader -c user.email=reader@example.org "$@"; }
     git init --bare origin; git clone origin clone; git clone origin other; cd clone
     write() { install -D /dev/stdin "$1" <<< "$RANDOM"; }
@@ -47,7 +44,7 @@ test("the lessons stop at the reader's commits, pushed or not, and at uncommitte
 /** Runs `gitops-repository` and its check twice, after these commands. Resolves with the origin's commits and files. */
 async function originAfter(commands: string): Promise<string> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-repository-'));
-  const { text, check } = stepById(manifest, 'gitops-repository');
+  const { text, check } = stepById(book, 'gitops-repository');
   const script = `export KFS_HOME=$PWD KFS_STATE=$PWD KFS_PKI=$PWD KFS_DOMAIN=home.test KFS_VERSION_AGE=1
     export KFS_GITOPS_REPOSITORY=$PWD/origin KFS_GITOPS_BRANCH=main PATH=$PWD:$PATH
     program() { printf '#!/bin/sh\n%s\n' "$2" | install -D /dev/stdin "$1"; }
@@ -80,7 +77,7 @@ test('nothing is pushed to a repository with content, or in place of one that Fl
 });
 
 test('each lesson that pushes to the repository asks first', () => {
-  const pushing = manifest.steps.filter(
+  const pushing = book.steps.filter(
     ({ id, text }) => id !== 'gitops-repository' && /\bgit push(?! --dry-run)/.test(text),
   );
   assert.ok(pushing.length > 0);

@@ -1,7 +1,7 @@
 /** The test `gitops` of `kfs-status`, with the answers of an API server. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { onMachine, steps } from './machine.ts';
+import { clusterTest } from './machine.ts';
 
 const object = (kind: string, status: string, message = '', spec = {}) => ({
   ...{ kind, spec, metadata: { namespace: 'n', name: 'a' } },
@@ -16,13 +16,8 @@ const WELL = {
   releases: [] as object[],
 };
 
-function status(change: Partial<typeof WELL>): Promise<string[]> {
-  const script = `${steps('gitops-status')}
-mkdir -p /run/etc/kubernetes/pki; stand_in curl 'echo "$LISTS"'
-sh -eu /run/etc/kfs/cluster.d/gitops.sh 2>&1 || echo BAD`;
-  const lists = Object.values({ ...WELL, ...change }).map(items => JSON.stringify({ items }));
-  return onMachine(script, { LISTS: lists.join('') });
-}
+const status = (change: Partial<typeof WELL>) =>
+  clusterTest('gitops-status', 'gitops', Object.values({ ...WELL, ...change }));
 
 const BROKEN = { kustomizations: [object('Kustomization', 'False', 'dry-run\nfailed')] };
 

@@ -37,12 +37,7 @@ status() { sh -eu /run/etc/kfs/cluster.d/logs.sh | sed 's/ since [0-9]*:[0-9]*//
 `;
 
 const run = (script: string) =>
-  onMachine(MACHINE + script, {
-    NODE: process.execPath,
-    SERVER,
-    KFS_DOMAIN: 'test',
-    KFS_DOOR_ADDRESS: '127.0.0.1',
-  });
+  onMachine(MACHINE + script, { SERVER, KFS_DOMAIN: 'test', KFS_DOOR_ADDRESS: '127.0.0.1' });
 
 test('an outage and a restart neither lose nor repeat an entry, and only a long outage is a failure', async () => {
   const seen = await run(`log '"MESSAGE": "before", "_SYSTEMD_UNIT": "etcd.service", "PRIORITY": "3"'

@@ -17,7 +17,6 @@ net.createServer(socket => fs.existsSync('frozen') ? fs.writeFileSync('hangs', '
   .listen(6443, '127.0.0.1');`;
 
 const ENV = {
-  NODE: process.execPath,
   SERVER,
   BEFORE: JSON.stringify({ items: [N1, node('n2', '10.244.1.0/24', '10.0.0.12')] }),
   AFTER: JSON.stringify({

@@ -7,7 +7,6 @@ import { onMachine, steps } from './machine.ts';
 const ENV = {
   REGISTRY: await builtFile('registry'),
   CRANE: await builtFile('crane'),
-  NODE: process.execPath,
   PUBLIC: `${import.meta.dirname}/public-registry.ts`,
   KFS_STATE: '/usr/local',
   KFS_HOME: '/run/test',

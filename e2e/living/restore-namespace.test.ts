@@ -7,7 +7,7 @@ import { CHECKOUT } from '../../runner/state.ts';
 import { API_ENV, API_SERVER } from './api-server.ts';
 import { onMachine, steps } from './machine.ts';
 
-const ENV = { ...API_ENV, PLAN: ONE, NODE: process.execPath, CLI: join(CHECKOUT, 'cli/main.ts') };
+const ENV = { ...API_ENV, PLAN: ONE, CLI: join(CHECKOUT, 'cli/main.ts') };
 
 const ENCRYPTION = '/run/etc/kubernetes/pki/encryption-config.yaml';
 

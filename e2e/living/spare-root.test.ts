@@ -1,4 +1,5 @@
 /** The book's trial of a new root on an emulated PC, with its real boot loaders and Debian's kernel. */
+
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,12 +10,11 @@ import type { Lab } from '../../lab/lab.ts';
 import { machinePaths } from '../../lab/paths.ts';
 import { installImage, type Login, loginArgv, start } from '../../lab/testing/real-image.ts';
 import { noLab, planOf, testLab } from '../../lab/testing/support.ts';
-import { compileBook, stepById } from '../../runner/book/compile.ts';
-import { CHECKOUT } from '../../runner/state.ts';
+import { stepById } from '../../runner/book/compile.ts';
 import { ensureImage } from '../../software/os-image/build.ts';
 import { imageDigest } from '../../software/os-image/digests.ts';
+import { book } from './machine.ts';
 
-const book = await compileBook(CHECKOUT);
 const STEPS = ['base-status', 'shutdown-unit', 'upgrade-os-boot', 'upgrade-os-copy', 'upgrade-os-program'];
 
 const SIZES = { memory: 2048, disk: 32, data: 1 };
@@ -32,17 +32,13 @@ async function prepare(lab: Lab, folder: string): Promise<Login> {
   const login = await installImage(lab, plan.machines[0]!, folder);
   const argv = await loginArgv(lab, 'n1', folder);
   await login('systemctl is-system-running --wait');
-  const input = ['KFS_SERIAL_PORT=ttyS0\n', ...STEPS.map(id => stepById(book, id).text), FEWER_TESTS].join(
-    '',
-  );
-  await execa('ssh', [...argv, 'bash -e'], { input });
+  const texts = STEPS.map(id => stepById(book, id).text).join('');
+  await execa('ssh', [...argv, 'bash -e'], { input: `KFS_SERIAL_PORT=ttyS0\n${texts}${FEWER_TESTS}` });
   const image = await ensureImage();
   const write = `sudo kfs-root write ${await imageDigest(image)}`;
   await execa('ssh', [...argv, write], { inputFile: join(image, 'os.raw.zst') });
-  await execa('tar', ['--create', 'vmlinuz', 'initrd'], { cwd: image, buffer: false }).pipe('ssh', [
-    ...argv,
-    'sudo kfs-root kernel',
-  ]);
+  const kernel = execa('tar', ['--create', 'vmlinuz', 'initrd'], { cwd: image, buffer: false });
+  await kernel.pipe('ssh', [...argv, 'sudo kfs-root kernel']);
   await login('sudo kfs-root copy');
   return login;
 }

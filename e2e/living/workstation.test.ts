@@ -18,16 +18,9 @@ const restic = await builtFile('restic');
 const cwd = mkdtempSync(join(tmpdir(), 'kfs-restore it-'));
 after(() => rmSync(cwd, { recursive: true }));
 const PATH = [join(cwd, 'bin'), dirname(restic), process.env.PATH].join(delimiter);
-const shell = (script: string) =>
-  execa('bash', ['-ec', script], {
-    cwd,
-    env: {
-      PATH,
-      KFS: join(CHECKOUT, 'kfs'),
-      RESTIC_REPOSITORY: `${cwd}/disk/restic`,
-      RESTIC_PASSWORD: 'nightly',
-    },
-  });
+const KFS = join(CHECKOUT, 'kfs');
+const RESTIC = { RESTIC_REPOSITORY: `${cwd}/disk/restic`, RESTIC_PASSWORD: 'nightly' };
+const shell = (script: string) => execa('bash', ['-ec', script], { cwd, env: { PATH, KFS, ...RESTIC } });
 
 mkdirSync(join(cwd, 'old'));
 writeFileSync(join(cwd, 'old/cluster.yaml'), proposePlan(1, 'uml', 'nowhere'));
@@ -49,20 +42,12 @@ printf '%s\\n' "$@" > '${cwd}/words'
 exec unshare --map-root-user --mount sh -ec 'mount --bind "$0" /mnt; exec /usr/lib/openssh/sftp-server -R' '${cwd}/disk'
 EOF`);
 
-const restore = (state: string, backups: string, keys: string, repository = 'disk', ...flags: string[]) =>
-  execa(
-    join(CHECKOUT, 'kfs'),
-    [
-      ...['--state', state, 'restore', 'workstation', repository],
-      ...[`--backup-passphrase-file=${backups}`, `--passphrase-file=${keys}`, ...flags],
-    ],
-    {
-      cwd,
-      env: { PATH, RESTIC_PASSWORD_FILE: 'another', XDG_CACHE_HOME: join(cwd, 'builds') },
-      reject: false,
-      all: true,
-    },
-  );
+function restore(state: string, backups: string, keys: string, repository = 'disk', ...flags: string[]) {
+  const env = { PATH, RESTIC_PASSWORD_FILE: 'another', XDG_CACHE_HOME: join(cwd, 'builds') };
+  const words = ['--state', state, 'restore', 'workstation', repository];
+  const options = [`--backup-passphrase-file=${backups}`, `--passphrase-file=${keys}`, ...flags];
+  return execa(KFS, [...words, ...options], { cwd, env, reject: false, all: true });
+}
 
 test('wrong passphrases are named, and the next attempt gets keys, plan, and the intact software', async () => {
   assert.match((await restore('new', 'wrong', 'keys')).stderr, /the passphrase is wrong/);

@@ -8,11 +8,18 @@ import { bookIn } from './table.ts';
 /** Something that is done: as root on the machine, or on the workstation, in the state directory. */
 export type Act = { machine: string } | { workstation: string };
 
-/** Stops a service, and starts a program that takes its port and hangs up on everybody: the unit `thief.service`. */
-export const thief = (port: number, robbed: string): Act => ({
-  machine: `systemctl stop ${robbed}
+/** Stops a service, and starts a program that takes its port and hangs up on everybody, until the reader stops it. */
+export const thief = (port: number, robbed: string): { make: Act; hands: Act } => ({
+  make: {
+    machine: `systemctl stop ${robbed}
 systemd-run --quiet --collect --unit=thief perl -MIO::Socket::INET -e 'my $s = IO::Socket::INET->new(LocalPort => ${port}, ReuseAddr => 1, Listen => 9) or die; close $_ while $_ = $s->accept'
 sleep 1; systemctl is-active thief.service`,
+  },
+  hands: { machine: 'systemctl stop thief.service' },
+});
+
+export const logOf = (service: string): Act => ({
+  machine: `journalctl --unit=${service}.service --since=-2min --output=cat --no-pager`,
 });
 
 /** Returns what it has printed. The plan may be what is wrong, so no variable is asked of it. */
@@ -35,8 +42,13 @@ export async function act(lab: BookLab, what: Act): Promise<string> {
 }
 
 /** Does it as a reader does, and not as root. Returns what is wrong with it. */
-export async function doAsPrinted(lab: BookLab, chapter: string, deed: Deed): Promise<string | undefined> {
-  if ('section' in deed) return runSection(lab, chapter, deed.section);
+export async function doAsPrinted(lab: BookLab, chapter: string, deed: Deed): Promise<string[]> {
+  if ('section' in deed) {
+    const steps = await stepsBelow(chapter, deed.section);
+    if (steps.length === 0) return [`${chapter} has no steps below the heading "${deed.section}"`];
+    const failed = await lab.problems('run', ...steps, '--force');
+    return failed.map(output => `"${deed.section}" cannot be run again:\n${output}`);
+  }
   const { command, on } = deed;
   // A command that looks at what is wrong may fail; one that is not there, or gets nowhere, is the table's fault.
   const orFault = '|| exit $(($? < 126 ? 0 : $?))';
@@ -45,16 +57,9 @@ export async function doAsPrinted(lab: BookLab, chapter: string, deed: Deed): Pr
       ? `ssh -F "$KFS_SSH_CONFIG" n1 bash -s <<'PRINTED' ${orFault}\n${command}\nPRINTED`
       : `{ ${command}; } ${orFault}`;
   return act(lab, { workstation }).then(
-    () => undefined,
-    (error: Error) => `\`${command}\` cannot be run: ${error.message}`,
+    () => [],
+    (error: Error) => [`\`${command}\` cannot be run: ${error.message}`],
   );
-}
-
-async function runSection(lab: BookLab, chapter: string, title: string): Promise<string | undefined> {
-  const steps = await stepsBelow(chapter, title);
-  if (steps.length === 0) return `${chapter} has no steps below the heading "${title}"`;
-  const ended = await lab.attempt(['run', ...steps, '--force']);
-  return ended.status === 0 ? undefined : `"${title}" cannot be run again:\n${ended.output}`;
 }
 
 export async function stepsBelow(chapter: string, title: string): Promise<string[]> {

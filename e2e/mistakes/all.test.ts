@@ -9,7 +9,7 @@ test('each mistake has its row in the table, and a cure that is the row has some
   for (const { title, chapter, row, cure } of MISTAKES) {
     const todo = await todoOf(chapter, row);
     assert.ok(todo, `${title}: no row \`${row}\` in ${chapter}`);
-    if (cure !== 'row') continue;
+    if (cure) continue;
     const deeds = deedsOf(todo);
     assert.notEqual(deeds.length, 0, `${title}: nothing to run in: ${todo}`);
     for (const deed of deeds) {

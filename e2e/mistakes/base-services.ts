@@ -1,11 +1,11 @@
 /** Mistakes with the time and the registry. */
-import { thief } from './act.ts';
+import { logOf, thief } from './act.ts';
 import type { Mistake } from './mistake.ts';
 
 const chapter = 'one-machine/base-services';
 const start = ['run', 'base-registry-start', '--force'];
 const registry = ['check', 'base-registry-start'];
-const log = { machine: 'journalctl --unit=registry.service --since=-2min --output=cat --no-pager' };
+const log = logOf('registry');
 
 export const BASE_SERVICES: Mistake[] = [
   {
@@ -15,18 +15,15 @@ export const BASE_SERVICES: Mistake[] = [
     make: { machine: 'chronyc offline >/dev/null && date --set="-2 days" >/dev/null' },
     try: registry,
     row: 'certificate is not yet valid',
-    cure: 'row',
     holds: ['check', 'base-registry-start', 'base-time-start'],
   },
   {
     title: 'another program has the port of the registry',
     chapter,
-    make: thief(5000, 'registry.service'),
+    ...thief(5000, 'registry.service'),
     try: start,
     ask: log,
     row: 'listen tcp :5000: bind: address already in use',
-    hands: { machine: 'systemctl stop thief.service' },
-    cure: 'row',
     holds: registry,
   },
   {
@@ -36,7 +33,6 @@ export const BASE_SERVICES: Mistake[] = [
     try: start,
     ask: log,
     row: 'tls: private key does not match public key',
-    cure: 'row',
     holds: registry,
   },
   {

@@ -19,7 +19,6 @@ export const CEPH: Mistake[] = [
     make: { machine: 'sed --in-place "s/^mon_host.*/mon_host = [v2:10.77.0.12:3300]/" /etc/ceph/ceph.conf' },
     try: ['check', 'ceph-monitor'],
     row: 'timed out',
-    cure: 'row',
   },
   {
     title: "a user's key is from another store",
@@ -30,6 +29,5 @@ export const CEPH: Mistake[] = [
     },
     try: ['check', 'ceph-shared-key'],
     row: 'RADOS permission denied',
-    cure: 'row',
   },
 ];

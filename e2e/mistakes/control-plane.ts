@@ -1,15 +1,11 @@
 /** Mistakes with the API server. */
-import { thief } from './act.ts';
+import { logOf, thief } from './act.ts';
 import type { Mistake } from './mistake.ts';
 
-const log = {
-  machine: 'journalctl --unit=kube-apiserver.service --since=-2min --output=cat --no-pager',
-};
 const server = {
   chapter: 'one-machine/control-plane',
   try: ['run', 'control-apiserver', '--force'],
-  ask: log,
-  cure: 'row' as const,
+  ask: logOf('kube-apiserver'),
   holds: ['check', 'control-apiserver', 'control-managers'],
 };
 
@@ -31,8 +27,7 @@ export const CONTROL_PLANE: Mistake[] = [
   {
     ...server,
     title: 'another program has the port of the API',
-    make: thief(6443, 'kube-apiserver.service'),
+    ...thief(6443, 'kube-apiserver.service'),
     row: 'bind: address already in use',
-    hands: { machine: 'systemctl stop thief.service' },
   },
 ];

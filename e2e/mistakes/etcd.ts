@@ -1,9 +1,9 @@
 /** Mistakes with etcd. */
-import { thief } from './act.ts';
+import { logOf, thief } from './act.ts';
 import type { Mistake } from './mistake.ts';
 
 const chapter = 'one-machine/etcd';
-const log = { machine: 'journalctl --unit=etcd.service --since=-2min --output=cat --no-pager' };
+const log = logOf('etcd');
 
 export const ETCD: Mistake[] = [
   {
@@ -12,7 +12,6 @@ export const ETCD: Mistake[] = [
     make: { machine: 'sed -i "s/^..../0000/" /etc/kfs/etcd.SHA256SUMS' },
     try: ['run', 'etcd-programs', '--force'],
     row: 'did NOT match',
-    cure: 'row',
   },
   {
     title: 'the keys belong to root',
@@ -21,17 +20,14 @@ export const ETCD: Mistake[] = [
     try: ['run', 'etcd-start', '--force'],
     ask: log,
     row: 'open /etc/etcd/pki/server.key: permission denied',
-    cure: 'row',
   },
   {
     title: 'another program has the port',
     chapter,
-    make: thief(2379, 'etcd.service'),
+    ...thief(2379, 'etcd.service'),
     try: ['run', 'etcd-start', '--force'],
     ask: log,
     row: 'bind: address already in use',
-    hands: { machine: 'systemctl stop thief.service' },
-    cure: 'row',
   },
   {
     title: "etcd's disk is full",
@@ -44,7 +40,6 @@ dd if=/dev/zero of=/var/lib/etcd/filler bs=1M status=none || true; cp /dev/zero 
     ask: log,
     row: 'no space left on device',
     hands: { machine: 'rm -f /var/lib/etcd/filler /var/lib/etcd/filler2' },
-    cure: 'row',
   },
   {
     title: "the machine's clock is ahead by three years",
@@ -65,7 +60,6 @@ dd if=/dev/zero of=/var/lib/etcd/filler bs=1M status=none || true; cp /dev/zero 
     try: ['check', 'etcd-client'],
     ask: log,
     row: 'certificate signed by unknown authority',
-    cure: 'row',
   },
   {
     title: "the machine's address was changed after the certificates were made",
@@ -80,7 +74,6 @@ rm -r other`,
     },
     try: ['check', 'etcd-client'],
     row: 'x509: certificate is valid for …, not …',
-    cure: 'row',
   },
   {
     title: 'the port is shut in the firewall',
@@ -92,6 +85,5 @@ rm -r other`,
         'kfs lab exec -- curl --silent --show-error --max-time 5 https://10.77.0.11:2379/ 2>&1 || true',
     },
     row: 'Connection timed out',
-    cure: 'row',
   },
 ];

@@ -23,8 +23,8 @@ export interface Mistake {
   ask?: Act;
   /** What is seen, as the table's first column has it, an ellipsis where it varies. */
   row: string;
-  /** What mends it. `row`: every command and section that the row names, as it is printed there, and nothing else. */
-  cure?: Act | 'row';
+  /** What mends it. Default: every command and section that the row names, as it is printed there, and nothing else. */
+  cure?: Act | 'nothing';
   /** What the row asks of a person in words only; done before what it prints. */
   hands?: Act;
   /** Takes away what the test itself has left, at the end. */
@@ -57,15 +57,12 @@ export async function tryMistake(lab: BookLab, mistake: Mistake): Promise<string
 
 async function mend(lab: BookLab, { chapter, row, cure, hands }: Mistake, todo = ''): Promise<string[]> {
   if (hands) await act(lab, hands);
-  if (cure !== 'row') {
-    if (cure) await act(lab, cure);
+  if (cure) {
+    if (cure !== 'nothing') await act(lab, cure);
     return [];
   }
   const deeds = deedsOf(todo);
   const wrong: string[] = deeds.length === 0 ? [`the row \`${row}\` says nothing that can be run`] : [];
-  for (const deed of deeds) {
-    const fault = await doAsPrinted(lab, chapter, deed);
-    if (fault) wrong.push(fault);
-  }
+  for (const deed of deeds) wrong.push(...(await doAsPrinted(lab, chapter, deed)));
   return wrong;
 }

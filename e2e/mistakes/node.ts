@@ -1,4 +1,5 @@
 /** Mistakes with the kubelet and the pod network. */
+import { logOf } from './act.ts';
 import type { Mistake } from './mistake.ts';
 
 const chapter = 'one-machine/node';
@@ -19,9 +20,8 @@ timeout 60 bash -c 'until journalctl --unit=kubelet.service --since=-1min | grep
     },
     // Not the kubelet's: it starts again and again, and is well each time until it has looked.
     try: ['check', 'node-kernel'],
-    ask: { machine: 'journalctl --unit=kubelet.service --since=-2min --output=cat --no-pager' },
+    ask: logOf('kubelet'),
     row: 'invalid kernel flag: vm/overcommit_memory, expected value: 1, actual value: 0',
-    cure: 'row',
     holds: ['check', 'node-kernel', 'node-kubelet'],
   },
   {
@@ -35,7 +35,6 @@ ${until(describe, 'failed to find plugin')}`,
     try: ['check', 'node-visitors'],
     ask: { workstation: describe },
     row: 'failed to find plugin "loopback" in path [/opt/cni/bin]',
-    cure: 'row',
   },
   {
     title: 'the file of the pod network was deleted',
@@ -47,6 +46,5 @@ ${until('kubectl get nodes', 'NotReady')}`,
     try: kubelet,
     ask: { workstation: 'kubectl describe nodes' },
     row: 'cni plugin not initialized',
-    cure: 'row',
   },
 ];

@@ -45,6 +45,7 @@ export const PLAN: Mistake[] = [
     chapter,
     try: ['plan', 'init', '--no-ask'],
     row: 'there is a plan already',
+    cure: 'nothing',
     holds: ['check', 'plan'],
   },
   {

@@ -27,7 +27,6 @@ timeout 60 bash -c 'until kubectl events --for=pvc/desk --namespace=book | grep 
     try: ['check', 'storage-claim'],
     ask: { workstation: 'kubectl events --for=pvc/desk --namespace=book' },
     row: 'Waiting for a volume to be created either by the external provisioner …',
-    cure: 'row',
     tidy: { workstation: 'rm class.yaml; kfs run storage-writer --force' },
   },
 ];

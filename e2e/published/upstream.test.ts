@@ -44,9 +44,8 @@ async function upstream(
   binary: (to: string, of: Component, file: string) => void,
 ) {
   const folder = testFolder(t);
-  const [binaries, served, state, temporary] = ['binaries', 'served', 'state', 'tmp'].map(name =>
-    join(folder, name),
-  ) as [string, string, string, string];
+  const at = (name: string) => join(folder, name);
+  const [binaries, served, state, temporary] = [at('binaries'), at('served'), at('state'), at('tmp')];
   for (const component of downloaded) {
     mkdirSync(join(binaries, component.name), { recursive: true });
     for (const file of filesOf(component)) binary(join(binaries, component.name, file), component, file);

@@ -1,15 +1,14 @@
 /** After a full run: no secret is in what the runner keeps, in what the machine logs, or was on a command line. */
 
-import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { StatePaths } from '../../runner/state.ts';
 import type { BookLab } from '../book/book-lab.ts';
-import type { Counts } from '../harness/suite.ts';
+import { goOn } from '../book/trial.ts';
 import { type ArgvWatch, watchArguments } from './argv-watch.ts';
 import { secretsOfList } from './cluster.ts';
-import type { Secret } from './needles.ts';
-import { type Find, Search } from './search.ts';
+import { searchFor } from './search.ts';
 import { FILES_WITH_SECRETS, secretsOfMachine, secretsOfState } from './values.ts';
 
 const MACHINE = 'n1';
@@ -23,56 +22,42 @@ const LOGS = {
 
 export const watchMachine = (paths: StatePaths): ArgvWatch => watchArguments(paths.sshConfig, MACHINE);
 
-/** Each place that was looked through is a test. `more` are files that the run has written elsewhere. */
-export async function searchSecrets(lab: BookLab, watch: ArgvWatch, more: string[]): Promise<Counts> {
+/** Each place that is looked through is a test. `more` are files that the run has written elsewhere. */
+export async function searchSecrets(lab: BookLab, watch: ArgvWatch, more: string[]): Promise<void> {
   const seen = await watch.end();
   const { paths } = lab;
-  using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-secrets-'));
-  const scratch = folder.path;
+  using scratch = mkdtempDisposableSync(join(tmpdir(), 'kfs-secrets-'));
+  const keep = (name: string, text: string): string => {
+    if (text.length === 0) throw new Error(`nothing was seen of ${name}`);
+    const file = join(scratch.path, name.replaceAll(/\W+/g, '-'));
+    writeFileSync(file, text, { mode: 0o600 });
+    return file;
+  };
+  const here = secretsOfState(paths);
   const machine = secretsOfMachine(MACHINE, await lab.root(FILES_WITH_SECRETS));
-  const listed = await lab.kubectl('get', 'secrets', '--all-namespaces', '--output=json');
-  const secrets = [...secretsOfState(paths), ...machine, ...secretsOfList(listed)];
-  const search = new Search(secrets, scratch);
+  const cluster = secretsOfList(await lab.kubectl('get', 'secrets', '--all-namespaces', '--output=json'));
+  const secrets = [...here, ...machine, ...cluster];
+  const search = searchFor(secrets, scratch.path);
   const places: Record<string, string> = {
     'the journal and its transcripts': join(paths.journal, '..'),
     'the spool of steps here': paths.jobs,
     ...Object.fromEntries(more.map(file => [file, file])),
-    'command lines here': keep(scratch, 'here', seen.here),
-    'command lines on the machine': keep(scratch, 'machine', seen.machine),
+    'command lines here': keep('here', seen.here),
+    'command lines on the machine': keep('machine', seen.machine),
   };
-  for (const [name, script] of Object.entries(LOGS))
-    places[name] = keep(scratch, name, await lab.root(script));
-  const blind = blindTo(search, secretsOfState(paths), paths);
-  const results = Object.entries(places).map(([name, path]) => report(name, search.in(path)));
-  process.stdout.write(
-    `${new Set(secrets.map(({ name }) => name)).size} files and Secrets were looked for\n`,
+  for (const [name, script] of Object.entries(LOGS)) places[name] = keep(name, await lab.root(script));
+  console.log(
+    `\nlooking for the secrets of ${new Set(secrets.map(({ name }) => name)).size} files and Secrets`,
   );
-  const failed = results.filter(clean => !clean).length + (blind.length > 0 ? 1 : 0);
-  for (const name of blind) process.stdout.write(`✘ the search does not even find ${name} where it lies\n`);
-  return { passed: results.length + 1 - failed, failed };
-}
-
-function keep(scratch: string, name: string, text: string): string {
-  const folder = join(scratch, 'seen');
-  mkdirSync(folder, { recursive: true });
-  const file = join(folder, name.replaceAll(/\W+/g, '-'));
-  writeFileSync(file, text, { mode: 0o600 });
-  if (text.length === 0) throw new Error(`nothing was seen of ${name}`);
-  return file;
-}
-
-/** A search that finds nothing proves something only if it finds what is there. */
-function blindTo(search: Search, secrets: Secret[], paths: StatePaths): string[] {
-  const found = [paths.pki, join(paths.root, 'ssh')].flatMap(folder => search.in(folder));
-  const names = new Set(found.map(({ secret }) => secret));
-  const bodies = new Set(found.map(({ file }) => file));
-  return [...new Set(secrets.map(({ name }) => name))].filter(
-    name => name !== 'passphrase' && !names.has(name) && !bodies.has(join(paths.root, name)),
-  );
-}
-
-function report(place: string, finds: Find[]): boolean {
-  process.stdout.write(`${finds.length === 0 ? '✔ no secret in' : '✘ secrets in'} ${place}\n`);
-  for (const { secret, file } of finds) process.stdout.write(`    ${secret}, in ${file}\n`);
-  return finds.length === 0;
+  for (const [name, path] of Object.entries(places)) {
+    const finds = async () => (await search(path)).map(({ secret, file }) => `${secret}, in ${file}`);
+    await lab.holds(`no secret is in ${name}`, finds).catch(goOn);
+  }
+  // A search that finds nothing proves something only if it finds what is there.
+  await lab.holds('the search finds each secret where it lies', async () => {
+    const found = [...(await search(paths.pki)), ...(await search(join(paths.root, 'ssh')))];
+    const isFound = (name: string) =>
+      found.some(({ secret, file }) => secret === name || file === join(paths.root, name));
+    return [...new Set(here.map(({ name }) => name))].filter(name => name !== 'passphrase' && !isFound(name));
+  });
 }

@@ -2,10 +2,10 @@
  * The command lines of all processes, here and on the machine, looked at again and again while the book runs. Who lives
  * for less than the pause between two looks may be missed: the lint rule is what sees every step's text.
  */
-import { spawn } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
-import { createInterface } from 'node:readline';
+
 import { setTimeout as sleep } from 'node:timers/promises';
+import { execa } from 'execa';
+import { numbersIn, textOf } from '../../lab/machine/proc.ts';
 
 const PAUSE_MS = 50;
 const RECONNECT_MS = 2000;
@@ -37,57 +37,33 @@ export interface ArgvWatch {
 
 export function watchArguments(sshConfig: string, machine: string): ArgvWatch {
   const stopped = new AbortController();
-  const here = new Set<string>();
-  const there = new Set<string>();
+  const { signal } = stopped;
+  const [here, there] = [new Set<string>(), new Set<string>()];
+  const repeat = async (pause: number, look: () => unknown) => {
+    for (; !signal.aborted; await sleep(pause)) await look();
+  };
   const work = Promise.all([
-    lookHere(here, stopped.signal),
-    lookThere(there, sshConfig, machine, stopped.signal),
+    repeat(PAUSE_MS, () => {
+      for (const pid of numbersIn('/proc')) here.add(textOf(`/proc/${pid}/cmdline`));
+    }),
+    // The machine comes and goes; there is a way to it only once the book has made one.
+    repeat(RECONNECT_MS, async () => {
+      const ssh = execa({
+        input: LOOK,
+        stderr: 'ignore',
+        buffer: false,
+        reject: false,
+        cancelSignal: signal,
+      });
+      const options = ['-F', sshConfig, '-o', 'BatchMode=yes', '-o', 'ControlPath=none', '-T'];
+      for await (const line of ssh`ssh ${options} ${machine} sudo nice perl -`) there.add(line);
+    }),
   ]);
   return {
     async end() {
       stopped.abort();
       await work;
-      return { here: [...here].join('\n'), machine: [...there].join('\n') };
+      return { here: [...here].join('\n').trim(), machine: [...there].join('\n') };
     },
   };
-}
-
-async function lookHere(seen: Set<string>, signal: AbortSignal): Promise<void> {
-  while (!signal.aborted) {
-    for (const pid of readdirSync('/proc').filter(name => /^\d+$/.test(name))) {
-      try {
-        seen.add(readFileSync(`/proc/${pid}/cmdline`, 'utf8'));
-      } catch {
-        // it has ended
-      }
-    }
-    await sleep(PAUSE_MS);
-  }
-}
-
-/** The machine comes and goes; there is a way to it only once the book has made one. */
-async function lookThere(
-  seen: Set<string>,
-  config: string,
-  machine: string,
-  signal: AbortSignal,
-): Promise<void> {
-  const options = ['-F', config, '-o', 'BatchMode=yes', '-o', 'ControlPath=none', '-T'];
-  const argv = [...options, machine, 'sudo', 'nice', 'perl', '-'];
-  while (!signal.aborted) {
-    await new Promise<void>(resolve => {
-      const child = spawn('ssh', argv, { stdio: ['pipe', 'pipe', 'ignore'] });
-      const stop = () => child.kill();
-      signal.addEventListener('abort', stop, { once: true });
-      child.stdin.on('error', () => {});
-      child.stdin.end(LOOK);
-      createInterface({ input: child.stdout }).on('line', line => void seen.add(line));
-      child.once('error', () => resolve());
-      child.once('close', () => {
-        signal.removeEventListener('abort', stop);
-        resolve();
-      });
-    });
-    await sleep(RECONNECT_MS, undefined, { signal }).catch(() => {});
-  }
 }

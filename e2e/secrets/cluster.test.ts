@@ -7,9 +7,7 @@ import { secretsOfPem } from './values.ts';
 const secret = (name: string, data: Record<string, string>, type = 'Opaque') => ({
   type,
   metadata: { name, namespace: 'book' },
-  data: Object.fromEntries(
-    Object.entries(data).map(([key, value]) => [key, Buffer.from(value).toString('base64')]),
-  ),
+  data: Object.fromEntries(Object.entries(data).map(([key, value]) => [key, btoa(value)])),
 });
 
 const found = (...items: object[]) => secretsOfList(JSON.stringify({ items }));

@@ -20,16 +20,10 @@ export function secretsOfList(json: string): Secret[] {
   return items.flatMap(({ type, metadata, data = {} }) =>
     Object.entries(data)
       .filter(([key]) => type !== TOKEN.type || key === TOKEN.key)
-      .flatMap(([key, value]) =>
-        secretsOfValue(
-          `Secret ${metadata.namespace}/${metadata.name}: ${key}`,
-          Buffer.from(value, 'base64').toString('latin1'),
-        ),
-      ),
+      .flatMap(([key, value]) => {
+        const name = `Secret ${metadata.namespace}/${metadata.name}: ${key}`;
+        const text = atob(value).trim();
+        return UNGUESSED.test(text) ? [{ name, bytes: Buffer.from(text) }] : secretsOfPem(name, text);
+      }),
   );
-}
-
-function secretsOfValue(name: string, text: string): Secret[] {
-  const word = text.trim();
-  return UNGUESSED.test(word) ? [{ name, bytes: Buffer.from(word) }] : secretsOfPem(name, text);
 }

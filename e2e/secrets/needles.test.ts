@@ -7,41 +7,28 @@ import { secretsOfPem } from './values.ts';
 
 const found = (text: string, bytes: Buffer): boolean => textsOf(bytes).some(needle => text.includes(needle));
 
-for (const type of ['ec', 'rsa', 'ed25519'] as const) {
-  const { privateKey, publicKey } =
-    type === 'ec'
-      ? generateKeyPairSync('ec', { namedCurve: 'P-256' })
-      : type === 'rsa'
-        ? generateKeyPairSync('rsa', { modulusLength: 2048 })
-        : generateKeyPairSync('ed25519');
+const PAIRS = {
+  ec: generateKeyPairSync('ec', { namedCurve: 'P-256' }),
+  rsa: generateKeyPairSync('rsa', { modulusLength: 2048 }),
+  ed25519: generateKeyPairSync('ed25519'),
+};
+const printed = (input: string, ...options: string[]) =>
+  execFileSync('openssl', ['pkey', ...options, '-text', '-noout'], { input, encoding: 'utf8' });
+
+for (const [type, { privateKey, publicKey }] of Object.entries(PAIRS)) {
   const pem = privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
-  const secrets = secretsOfPem('key', pem).map(({ bytes }) => bytes);
+  const isFound = (text: string) => secretsOfPem('key', pem).some(({ bytes }) => found(text, bytes));
 
   test(`an ${type} key is found as PEM, in a kubeconfig, as hex, and as openssl prints it`, () => {
-    const base64 = Buffer.from(pem).toString('base64');
-    const printed = execFileSync('openssl', ['pkey', '-text', '-noout'], { input: pem, encoding: 'utf8' });
     const der = privateKey.export({ type: 'pkcs8', format: 'der' });
-    for (const text of [
-      pem,
-      `client-key-data: ${base64}`,
-      der.toString('hex'),
-      printed,
-      der.toString('base64url'),
-    ])
-      assert.ok(
-        secrets.some(bytes => found(text, bytes)),
-        text.slice(0, 200),
-      );
+    const encoded = [der.toString('hex'), der.toString('base64url')];
+    for (const text of [pem, `client-key-data: ${btoa(pem)}`, printed(pem), ...encoded])
+      assert.ok(isFound(text), text.slice(0, 200));
   });
 
   test(`the public half of an ${type} key is no secret`, () => {
     const pub = publicKey.export({ type: 'spki', format: 'pem' }).toString();
-    const printed = execFileSync('openssl', ['pkey', '-pubin', '-text', '-noout'], {
-      input: pub,
-      encoding: 'utf8',
-    });
-    for (const text of [pub, printed, Buffer.from(pub).toString('base64')])
-      assert.ok(!secrets.some(bytes => found(text, bytes)));
+    for (const text of [pub, printed(pub, '-pubin'), btoa(pub)]) assert.ok(!isFound(text));
   });
 }
 

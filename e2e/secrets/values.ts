@@ -45,19 +45,15 @@ export function secretsOfState(paths: StatePaths): Secret[] {
 function secretsOfFile(name: string, file: string): Secret[] {
   if (/\.(crt|pub)$|known_hosts|\/config$|\/backup\//.test(file)) return [];
   const text = readFileSync(file, 'utf8');
+  const found = (pattern: RegExp, encoding?: 'base64') =>
+    Array.from(text.matchAll(pattern), ([, key]) => ({ name, bytes: Buffer.from(key!, encoding) }));
   const secrets = [
     ...secretsOfPem(name, text),
     ...(text.includes('OPENSSH PRIVATE')
       ? secretsOfOpenSsh(name, text, readFileSync(`${file}.pub`, 'utf8'))
       : []),
-    ...[...text.matchAll(/^\s+secret: (\S+)$/gm)].map(([, key]) => ({
-      name,
-      bytes: Buffer.from(key!, 'base64'),
-    })),
-    ...[...text.matchAll(/^[a-z0-9]{6}\.([a-z0-9]{16})\s*$/g)].map(([, key]) => ({
-      name,
-      bytes: Buffer.from(key!),
-    })),
+    ...found(/^\s+secret: (\S+)$/gm, 'base64'),
+    ...found(/^[a-z0-9]{6}\.([a-z0-9]{16})\s*$/g),
     ...(name === 'passphrase' ? [{ name, bytes: Buffer.from(text.trim()) }] : []),
   ];
   if (secrets.length === 0) throw new Error(`${name}: what secret does it hold? Teach this file to read it`);
@@ -72,12 +68,9 @@ while read -r file; do printf '\\n=== %s\\n' "$file"; cat "$file"; done`;
 
 /** What that has printed. */
 export function secretsOfMachine(machine: string, printed: string): Secret[] {
-  const parts = printed.split(/^=== (.*)\n/m).slice(1);
-  const secrets: Secret[] = [];
-  for (let index = 0; index < parts.length; index += 2) {
-    const name = `${machine}:${parts[index]}`;
-    const text = parts[index + 1] ?? '';
-    secrets.push(...secretsOfPem(name, text), ...secretsOfCephx(name, text));
-  }
-  return secrets;
+  const [, ...files] = printed.split(/^=== /m);
+  return files.flatMap(text => {
+    const name = `${machine}:${text.split('\n', 1)}`;
+    return [...secretsOfPem(name, text), ...secretsOfCephx(name, text)];
+  });
 }

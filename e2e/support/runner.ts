@@ -1,7 +1,6 @@
 /** A real `kfs start` for a test: the small book in a folder of its own, with or without machines behind sshd. */
 
 import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import {
   appendFileSync,
   cpSync,
@@ -14,27 +13,22 @@ import {
 } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import { replaceFile } from '../../base/replace-file.ts';
+import { end } from '../../lab/testing/end.ts';
 import { cannotRunSshd, TestSshd } from '../../runner/machine/testing/sshd.ts';
 import { CHECKOUT } from '../../runner/state.ts';
+import { firstLine } from './first-line.ts';
 
 const KFS = join(CHECKOUT, 'kfs');
 
 export class BookRunner {
-  readonly book: string;
-  readonly state: string;
+  readonly #dir = mkdtempSync(join(tmpdir(), 'kfs-e2e-'));
+  readonly book = join(this.#dir, 'book');
+  readonly state = join(this.#dir, 'state');
   url = '';
-  #dir: string;
   #process: ChildProcess | undefined;
   #sshds = new Map<string, TestSshd>();
-
-  private constructor() {
-    this.#dir = mkdtempSync(join(tmpdir(), 'kfs-e2e-'));
-    this.book = join(this.#dir, 'book');
-    this.state = join(this.#dir, 'state');
-  }
 
   /**
    * `machines` are made of as many sshds on loopback. `book` is a folder of e2e/fixtures, unless `chapter` is the
@@ -63,23 +57,14 @@ export class BookRunner {
     const args = ['start', '--json', '--no-open', '--port', port, '--book', this.book, '--state', this.state];
     const child = spawn(KFS, args, { stdio: ['ignore', 'pipe', 'inherit'] });
     this.#process = child;
-    const gone = once(child, 'close').then(([code]) =>
-      Promise.reject(new Error(`kfs start ended with ${code}`)),
-    );
-    gone.catch(() => {});
-    const [line] = (await Promise.race([once(createInterface(child.stdout!), 'line'), gone])) as [string];
+    const line = await firstLine(child.stdout);
     const said = JSON.parse(line);
     if (!said.url) throw new Error(`kfs start: ${line}`);
     this.url = said.url;
   }
 
-  async down(signal: NodeJS.Signals = 'SIGINT'): Promise<void> {
-    const child = this.#process;
-    this.#process = undefined;
-    if (!child || child.exitCode !== null) return;
-    const ended = once(child, 'exit');
-    child.kill(signal);
-    await ended;
+  async down(): Promise<void> {
+    if (this.#process) await end(this.#process, 'SIGINT');
   }
 
   async stop(): Promise<void> {
@@ -142,13 +127,11 @@ export class BookRunner {
       const [type, key] = readFileSync(join(sshd.dir, 'host.pub'), 'utf8').split(' ');
       appendFileSync(join(this.state, 'ssh', 'known_hosts'), `${name} ${type} ${key}\n`);
       const hosts = `${name} ${name}.kfs.home.arpa 10.99.0.${index + 11}`;
-      ways.push(
-        `Host ${hosts}`,
-        '  HostName 127.0.0.1',
-        `  Port ${sshd.port}`,
-        '  ProxyCommand none',
-        `  IdentityFile ${sshd.dir}/user`,
-      );
+      ways.push(`Host ${hosts}
+  HostName 127.0.0.1
+  Port ${sshd.port}
+  ProxyCommand none
+  IdentityFile ${sshd.dir}/user`);
     }
     // A machine that a test adds to the plan has no sshd, and its address may be somebody's real one.
     ways.push('Host *', '  ProxyCommand false');

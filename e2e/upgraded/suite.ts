@@ -62,7 +62,7 @@ function partOf(edition: Edition, alwaysFull = false): Part {
 }
 
 function trialsOf(edition: Edition, full = false): Trials {
-  const before = full ? edition.machines : 1;
+  const before = full && edition.several ? MACHINES.length : 1;
   const after = full ? MACHINES.length : before;
   return {
     'the earlier edition builds its cluster': cluster => build(edition, before, cluster),
@@ -97,13 +97,12 @@ async function build(edition: Edition, machines: number, cluster: TestCluster): 
     // Today's lab has written both, and no earlier edition had a format number.
     setInPlan(cluster.paths.plan, ['format'], null);
     rmSync(cluster.paths.about, { force: true });
-    return succeeded(
-      await (edition.adapt
-        ? cluster.attempt(['--book', book, ...args])
-        : cluster.attempt(args, join(book, 'kfs'))),
-    );
+    const asked = edition.adapt
+      ? cluster.attempt(['--book', book, ...args])
+      : cluster.attempt(args, join(book, 'kfs'));
+    return succeeded(await asked);
   };
-  const up = () => cluster.kfs(...UP, '--disk', edition.disk);
+  const up = () => cluster.kfs(...UP, '--disk', edition.disk ?? '32');
 
   await up();
   if (machines > 1) {

@@ -31,16 +31,10 @@ const told = (goal: string, met: boolean): string => `goal ${goal}: ${met ? 'ok'
 
 const shown = (value: number): string => (Math.abs(value) < 10 ? value.toFixed(2) : value.toFixed(0));
 
-export const notRun = (name: string, why: string): void =>
-  void process.stdout.write(`${name}: not run: ${why}\n`);
+export const notRun = (name: string, why: string): void => console.log(`${name}: not run: ${why}`);
 
 /** What else the computer does: absolute figures mean little without it. */
-export const printLoad = (): void =>
-  void process.stdout.write(
-    `load average ${loadavg()
-      .map(value => value.toFixed(1))
-      .join(' ')}\n`,
-  );
+export const printLoad = (): void => console.log('load average', ...loadavg().map(value => value.toFixed(1)));
 
 /** The value that the share `p` of the list does not exceed. */
 export const percentile = (values: number[], p: number): number =>

@@ -1,10 +1,10 @@
 /** Starts the rig and an sshd behind it, in a temporary folder; ends and removes both. */
-import { once } from 'node:events';
+
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import { masterArgv } from '../../../runner/machine/argv.ts';
 import { TestSshd } from '../../../runner/machine/testing/sshd.ts';
+import { firstLine } from '../../support/first-line.ts';
 
 export type Testbed = Awaited<ReturnType<typeof openTestbed>>;
 
@@ -13,11 +13,10 @@ export async function openTestbed() {
   const children: { end(): Promise<unknown> }[] = [];
 
   /** Resolves with the first line of a program that ends when its input does. */
-  async function launch(program: string, argv: string[]): Promise<string> {
+  function launch(program: string, argv: string[]): Promise<string> {
     const child = execa(program, argv, { stderr: 'inherit' });
     children.unshift({ end: () => Promise.allSettled([child.stdin.end(), child]) });
-    const [line] = await Promise.race([once(createInterface(child.stdout), 'line'), child.then(() => [''])]);
-    return line;
+    return firstLine(child.stdout);
   }
 
   const socket = join(sshd.dir, 'peer');

@@ -25,7 +25,7 @@ storage:
 /** A lab in a state directory, and the commands that a reader types there. */
 export function installation(t?: TestContext) {
   const servers: ChildProcess[] = [];
-  (t ?? { after }).after(() => Promise.all(servers.map(end)));
+  (t ?? { after }).after(() => Promise.all(servers.map(server => end(server))));
   const { folder: state, lab } = testLab(t);
   const KFS = join(CHECKOUT, 'kfs');
   const kfs = async (...words: string[]) => (await execa(KFS, ['--state', state, ...words])).stdout;

@@ -1,5 +1,4 @@
 /** `npm run picture`: takes the README's picture of the recorded failover, and the cover's picture for shared links. */
-
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

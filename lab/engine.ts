@@ -36,15 +36,9 @@ export async function engineOf(
  */
 async function ensureEmulator(report: Report, signal?: AbortSignal): Promise<Emulator> {
   const { root } = await ensureBuilder(report, signal);
-  const emulator = emulatorIn(root, false);
-  const kvm = await kvmWorks(emulator, report, signal);
-  return { ...emulator, kvm: kvm.works };
-}
-
-function emulatorIn(root: string, kvm: boolean): Emulator {
   const libraries = join(root, 'usr/lib/x86_64-linux-gnu');
   const share = (name: string) => ['-L', join(root, 'usr', name)];
-  return {
+  const emulator: Emulator = {
     argv: [
       ...[join(root, 'usr/lib64/ld-linux-x86-64.so.2'), '--library-path', libraries],
       join(root, 'usr/bin/qemu-system-x86_64'),
@@ -52,8 +46,9 @@ function emulatorIn(root: string, kvm: boolean): Emulator {
     ],
     env: { QEMU_MODULE_DIR: join(libraries, 'qemu') },
     ovmf: join(root, 'usr/share/OVMF'),
-    kvm,
+    kvm: false,
   };
+  return { ...emulator, kvm: (await kvmWorks(emulator, report, signal)).works };
 }
 
 /** The variable store of a UEFI machine, its own copy. Whole once it has its name. */

@@ -169,8 +169,7 @@ export class Lab {
    * removes machines and settings too.
    */
   async down(options: { erase?: boolean; cut?: boolean } = {}): Promise<void> {
-    const status = await this.status();
-    const on = status.up ? status.machines.filter(machine => machine.power === 'on') : [];
+    const on = machinesOn(await this.status()).filter(machine => machine.power === 'on');
     if (!options.cut && !options.erase) await Promise.all(on.map(machine => this.power(machine.name, 'off')));
     await stopKeeper(this.paths);
     if (options.erase && existsSync(this.paths.root)) await this.erase();
@@ -192,11 +191,12 @@ export class Lab {
   }
 
   /** For work on disks: no other such work goes on meanwhile, and no machine is switched on. */
-  private async withDisks<T>(work: () => Promise<T>, report?: Report): Promise<T> {
+  private async lockDisks(report?: Report): Promise<AsyncDisposable> {
     await mkdir(this.paths.root, { recursive: true, mode: 0o700 });
-    await using _up = await takeLock(this.paths.upLock, 'the lab', { report });
-    await using _disks = await takeLock(this.paths.disksLock, 'a saved state');
-    return await work();
+    await using locks = new AsyncDisposableStack();
+    locks.use(await takeLock(this.paths.upLock, 'the lab', { report }));
+    locks.use(await takeLock(this.paths.disksLock, 'a saved state'));
+    return locks.move();
   }
 
   async status(): Promise<LabStatus | { up: false }> {
@@ -268,28 +268,22 @@ export class Lab {
   /** Empties the disks of a machine that is off: as from the factory. */
   async wipe(name: string, { dataOnly = false } = {}): Promise<void> {
     await this.spec();
-    await this.withDisks(() => this.empty(name, dataOnly));
-  }
-
-  private async empty(name: string, dataOnly: boolean): Promise<void> {
+    await using _locks = await this.lockDisks();
     await this.clearUp();
     const { plan, settings } = await this.spec();
     const machine = plan.machines.find(candidate => candidate.name === name);
     if (!machine) throw new KfsError('usage', `the lab has no machine ${name}`, { next: 'kfs lab status' });
-    const status = await this.status();
-    const on = status.up && status.machines.some(other => other.name === name && other.power !== 'off');
+    const on = machinesOn(await this.status()).some(other => other.name === name);
     if (on) throw new KfsError('refused', `${name} is on`, { next: `kfs lab power ${name} off` });
     await wipeDisks(machine, machinePaths(this.paths, name), settings, dataOnly);
   }
 
   /** Saves the disks, with files and folders that the caller names; `whole`: they are all of the state around. */
   async save(name: string, folders: string[] = [], whole = false, report?: Report): Promise<void> {
-    const work = async () => {
-      this.refuseWhileOn(await this.status(), `saving ${name}`);
-      await this.clearUp();
-      await save(this.paths, name, folders, whole);
-    };
-    await this.withDisks(work, report);
+    await using _locks = await this.lockDisks(report);
+    this.refuseWhileOn(await this.status(), `saving ${name}`);
+    await this.clearUp();
+    await save(this.paths, name, folders, whole);
   }
 
   /**
@@ -302,13 +296,11 @@ export class Lab {
     present: string[] = [],
     report?: Report,
   ): Promise<void> {
-    const work = async () => {
-      this.refuseWhileOn(await this.status(), `restoring ${name}`);
-      await stopKeeper(this.paths);
-      await removeSaveDrafts(this.paths);
-      await restore(this.paths, name, folders, present);
-    };
-    await this.withDisks(work, report);
+    await using _locks = await this.lockDisks(report);
+    this.refuseWhileOn(await this.status(), `restoring ${name}`);
+    await stopKeeper(this.paths);
+    await removeSaveDrafts(this.paths);
+    await restore(this.paths, name, folders, present);
   }
 
   /**
@@ -322,13 +314,12 @@ export class Lab {
     states = new CheckpointStore(),
     signal?: AbortSignal,
   ): Promise<void> {
-    await this.withDisks(async () => {
-      await this.clearUp();
-      const root = dirname(this.paths.root);
-      const disks = relative(root, this.paths.machines);
-      const still = (copy: () => Promise<void>) => heldStill(this.paths, copy);
-      await states.save(name, about, { ...parts, root, disks, still }, signal);
-    });
+    await using _locks = await this.lockDisks();
+    await this.clearUp();
+    const root = dirname(this.paths.root);
+    const disks = relative(root, this.paths.machines);
+    const still = (copy: () => Promise<void>) => heldStill(this.paths, copy);
+    await states.save(name, about, { ...parts, root, disks, still }, signal);
   }
 
   /** Restores a checkpoint: machines that are on lose their power, and all are off then. `present`: see `restore.ts`. */
@@ -338,16 +329,13 @@ export class Lab {
     states = new CheckpointStore(),
     settle: (folder: string) => Promise<void> = async () => {},
   ): Promise<void> {
-    await this.withDisks(async () => {
-      const status = await this.currentStatus();
-      const on = status.up ? status.machines.filter(({ power }) => power !== 'off') : [];
-      for (const machine of on) await this.power(machine.name, 'cut');
-      await restoreCheckpoint(this.paths, states, name, dirname(this.paths.root), present, settle);
-    });
+    await using _locks = await this.lockDisks();
+    for (const machine of machinesOn(await this.currentStatus())) await this.power(machine.name, 'cut');
+    await restoreCheckpoint(this.paths, states, name, dirname(this.paths.root), present, settle);
   }
 
   private refuseWhileOn(status: LabStatus | { up: false }, what: string): void {
-    const on = status.up ? status.machines.filter(machine => machine.power !== 'off') : [];
+    const on = machinesOn(status);
     if (on.length === 0) return;
     const names = on.map(machine => machine.name).join(', ');
     throw new KfsError('refused', `${what}: ${names} ${on.length === 1 ? 'is' : 'are'} on`, {
@@ -382,6 +370,10 @@ export class Lab {
     }
   }
 }
+
+/** Also those that are shutting down. */
+const machinesOn = (status: LabStatus | { up: false }) =>
+  status.up ? status.machines.filter(({ power }) => power !== 'off') : [];
 
 /** Neither the order of fields nor undefined ones make a difference. */
 const sameJson = (one: object, other: object): boolean =>

@@ -44,24 +44,14 @@ export async function startKeeper(paths: LabPaths, launch: Launch): Promise<void
   const out = openSync(log, 'a') as 3;
   const guard = join(import.meta.dirname, 'keeper', 'guard.sh');
   const keeper = [process.execPath, join(import.meta.dirname, 'keeper', 'keeper.ts'), paths.root, paths.run];
-  const child = execa(
-    'bash',
-    [
-      guard,
-      unshareProgram(),
-      paths.run,
-      uplinkLog(paths),
-      ...uplinkArgv(launch.uplink, '@PID@'),
-      '--',
-      ...keeper,
-    ],
-    {
-      cwd: paths.root,
-      stdio: ['ignore', out, out],
-      detached: true,
-      reject: false,
-    },
-  );
+  const uplink = uplinkArgv(launch.uplink, '@PID@');
+  const argv = [guard, unshareProgram(), paths.run, uplinkLog(paths), ...uplink, '--', ...keeper];
+  const child = execa('bash', argv, {
+    cwd: paths.root,
+    stdio: ['ignore', out, out],
+    detached: true,
+    reject: false,
+  });
   closeSync(out);
   child.nodeChildProcess.unref();
   let ended = false;
@@ -128,14 +118,10 @@ function endGroup(pid: number): void {
 
 async function startFailure(log: string): Promise<KfsError> {
   const text = await readFile(log, 'utf8').catch(() => '');
-  const told = text.match(/^failed: (.*)$/m);
-  if (told) {
-    const { message, next } = JSON.parse(told[1]!) as { message: string; next?: string };
-    return new KfsError('host-unsupported', message, {
-      next: next ?? 'see what this host allows: kfs lab probe',
-    });
-  }
-  return new KfsError('host-unsupported', `the lab's namespace couldn't be created:\n${text.trim()}`, {
-    next: 'see what this host allows: kfs lab probe',
-  });
+  const told = text.match(/^failed: (.*)$/m)?.[1];
+  const {
+    message = `the lab's namespace couldn't be created:\n${text.trim()}`,
+    next = 'see what this host allows: kfs lab probe',
+  } = JSON.parse(told ?? '{}') as { message?: string; next?: string };
+  return new KfsError('host-unsupported', message, { next });
 }

@@ -4,6 +4,7 @@ import { totalmem } from 'node:os';
 import { execaSync } from 'execa';
 import { KfsError } from '../base/errors.ts';
 import { findProgram, installLine, missingPackages } from '../base/host-packages.ts';
+import { count } from '../base/words.ts';
 import { hostPackages } from '../software/builder/host.ts';
 import { namespacesDenied, unshareProgram } from '../software/builder/namespaces.ts';
 import { kvmClosed } from './kvm.ts';
@@ -59,12 +60,8 @@ function tun(): Finding {
     return { ...base, ok: true, why: 'this user can open it' };
   } catch {
     const why = "this user can't open /dev/net/tun, so machines get no network interface";
-    return {
-      ...base,
-      ok: false,
-      why,
-      next: 'sudo chmod 0666 /dev/net/tun (the default in most distributions)',
-    };
+    const next = 'sudo chmod 0666 /dev/net/tun (the default in most distributions)';
+    return { ...base, ok: false, why, next };
   }
 }
 
@@ -85,17 +82,10 @@ function nat(): Finding {
 }
 
 function way(): Finding {
-  const uplink = chooseUplink();
-  const ok = uplink.kind !== 'none';
-  const next = ok ? {} : { next: 'kfs lab up borrows what is missing from Debian' };
-  return {
-    id: 'uplink',
-    what: 'connection to other networks',
-    ok,
-    needed: false,
-    why: uplink.why ?? `by ${uplink.kind}`,
-    ...next,
-  };
+  const base = { id: 'uplink', what: 'connection to other networks', needed: false };
+  const { kind, why = `by ${kind}` } = chooseUplink();
+  if (kind !== 'none') return { ...base, ok: true, why };
+  return { ...base, ok: false, why, next: 'kfs lab up borrows what is missing from Debian' };
 }
 
 /** Machines that can't keep their memory there use the disk, which is slower. */
@@ -105,7 +95,7 @@ function sharedMemory(): Finding {
   if (problem) return { ...base, ok: false, why: `it ${problem}, so the machines keep their memory on disk` };
   const free = freeMib(SHARED_MEMORY);
   const machines = Math.floor(free / DEFAULTS.memory);
-  const why = `${(free / 1024).toFixed(1)} GiB free, which holds the memory of ${machines} ${machines === 1 ? 'machine' : 'machines'} (others use the disk)`;
+  const why = `${(free / 1024).toFixed(1)} GiB free, which holds the memory of ${count(machines, 'machine')} (others use the disk)`;
   if (machines > 0) return { ...base, ok: true, why };
   // Shared memory can't be written back to a disk, so it should stay within half of the computer's memory.
   const helps = totalmem() / 2 >= DEFAULTS.memory * 2 ** 20;
@@ -113,7 +103,7 @@ function sharedMemory(): Finding {
     ...base,
     ok: false,
     why,
-    ...(helps ? { next: `sudo mount -o remount,size=50% ${SHARED_MEMORY}` } : {}),
+    ...(helps && { next: `sudo mount -o remount,size=50% ${SHARED_MEMORY}` }),
   };
 }
 
@@ -128,10 +118,6 @@ function programs(): Finding {
   const base = { id: 'packages', what: 'programs', needed: false };
   if (missing.length === 0) return { ...base, ok: true, why: 'all installed' };
   const names = missing.map(item => item.package).join(', ');
-  return {
-    ...base,
-    ok: false,
-    why: `missing: ${names} (\`up\` installs them if sudo needs no password)`,
-    next: installLine(missing),
-  };
+  const why = `missing: ${names} (\`up\` installs them if sudo needs no password)`;
+  return { ...base, ok: false, why, next: installLine(missing) };
 }

@@ -71,14 +71,8 @@ describe('a bare PC on the network', { skip, timeout: 2 * LIMIT_MS }, () => {
       assert.equal(await login(name, 'hostname'), name);
     }
     const { requests } = await status();
-    const handed = requests.map((asked: { machine: string; outcome: string }) => [
-      asked.machine,
-      asked.outcome,
-    ]);
-    assert.deepEqual(
-      handed.sort(),
-      names.map(name => [name, 'handed out']),
-    );
+    const handed = requests.map((asked: Record<string, string>) => `${asked.machine} ${asked.outcome}`);
+    assert.deepEqual(handed.sort(), ['n1 handed out', 'n2 handed out']);
   });
 });
 

@@ -42,13 +42,10 @@ export async function restore(
   const places = manifest.folders.map(folder => resolve(paths.root, folder));
   if (folders.length > 0 && folders.length !== manifest.folders.length) {
     const count = manifest.folders.length;
-    throw new KfsError(
-      'usage',
-      `${name} contains ${count} saved directories and files, but --with names ${folders.length}`,
-      {
-        next: `name ${count}, or leave out --with to restore them to their old places`,
-      },
-    );
+    const message = `${name} contains ${count} saved directories and files, but --with names ${folders.length}`;
+    throw new KfsError('usage', message, {
+      next: `name ${count}, or leave out --with to restore them to their old places`,
+    });
   }
   const copies = [
     { from: join(source, 'machines'), to: paths.machines },
@@ -138,13 +135,8 @@ const pending = (paths: LabPaths): Moves | undefined =>
 export async function forgetRestore(paths: LabPaths): Promise<void> {
   const half = pending(paths);
   if (half) {
-    throw new KfsError(
-      'lab-failed',
-      `restoring ${half.name} was interrupted, so only part of it is in place`,
-      {
-        next: `complete it: kfs lab restore ${half.name}`,
-      },
-    );
+    const message = `restoring ${half.name} was interrupted, so only part of it is in place`;
+    throw new KfsError('lab-failed', message, { next: `complete it: kfs lab restore ${half.name}` });
   }
   await rm(paths.restoring, { recursive: true, force: true });
 }

@@ -1,5 +1,4 @@
 /** A lab that was saved a month ago, started again: what was on its disks works, or is renewed, or has ended as it should. */
-
 import type { BookLab } from '../book/book-lab.ts';
 import { soon } from '../book/trial.ts';
 

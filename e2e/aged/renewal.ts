@@ -1,5 +1,4 @@
 /** Certificates that expire in two months: there is a notice, and after its command every server has new ones. */
-
 import { stepsThatDeliver } from '../../cluster/operate/testing/delivering.ts';
 import { inventory } from '../../cluster/pki/inventory.ts';
 import { DAYS_LEFT, makeExpiring } from '../../cluster/pki/testing/expiring.ts';

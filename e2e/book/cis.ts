@@ -1,5 +1,4 @@
 /** The CIS benchmark on the cluster that the book has made: each control on each of its machines is a test. */
-
 import { choose, readBenchmark } from '../../cluster/observe/cis/controls.ts';
 import { type Shown, showControls } from '../../cluster/observe/cis/run.ts';
 import { CHECKOUT } from '../../runner/state.ts';

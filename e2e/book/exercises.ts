@@ -1,5 +1,4 @@
 /** Slow: each exercise shows its symptom, outlasts a reboot, and has a solution that leaves the cluster well. */
-
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

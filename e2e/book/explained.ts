@@ -1,5 +1,4 @@
 /** `kfs explain` on the lab's machines: nothing is unexplained, and what is planted is found, without its secret. */
-
 import { randomBytes } from 'node:crypto';
 import { mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

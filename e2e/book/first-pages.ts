@@ -1,5 +1,4 @@
 /** The first pages, run headless from an empty state: once to prove their checks, once more to change nothing. */
-
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

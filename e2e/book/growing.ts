@@ -1,5 +1,4 @@
 /** How long the API pauses while a cluster grows, seen by a client that writes all the time. */
-
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';

@@ -3,7 +3,6 @@
  * fifth while it's off, and the first machine too. After the steps that a join leaves to the reader, nothing is left to
  * do. With `--full`, all lessons run on the five, a blank machine replaces the first, and every check passes.
  */
-
 import type { Suite } from '../harness/suite.ts';
 import { joinWhileAway } from './away.ts';
 import type { BookLab } from './book-lab.ts';

@@ -1,5 +1,4 @@
 /** Tests of a finished cluster that need a computer outside it: the router, and a NAS. */
-
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';

@@ -1,5 +1,4 @@
 /** A cluster that has grown by its power buttons alone survives the machine with the API's address. */
-
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Health } from '../../cluster/observe/health/model.ts';
 import type { BookLab } from './book-lab.ts';

@@ -1,5 +1,4 @@
 /** `kfs trace` on a lab's cluster of any size, from the chapter Node on. */
-
 import { execa } from 'execa';
 import type { Trace } from '../../cluster/observe/trace/model.ts';
 import type { BookLab } from './book-lab.ts';

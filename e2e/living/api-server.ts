@@ -1,5 +1,4 @@
 /** For `onMachine`: a real API server. */
-
 import { dirname } from 'node:path';
 import { CHECKOUT } from '../../runner/state.ts';
 import { builtFile } from '../../software/built-file.ts';

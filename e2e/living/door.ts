@@ -2,7 +2,6 @@
  * For `onMachine`: the chapter "Your applications" with a real API server and Traefik. There is no kubelet, so these
  * scripts start the programs that the pods would run, with their arguments and their rights.
  */
-
 import { dirname } from 'node:path';
 import { builtFile } from '../../software/built-file.ts';
 import { apiServerWith, CLUSTER_ENV, STATE } from './api-server.ts';

@@ -2,7 +2,6 @@
  * What the chapter "GitOps with Flux" promises, in a lab that has run it and the chapter on alerts. Each proof resolves with
  * what is wrong. By hand: `node e2e/living/gitops.ts STATE PROOF…`.
  */
-
 import { setGitServer } from '../../cluster/in-lab/git-server.ts';
 import type { BookLab } from '../book/book-lab.ts';
 import { lacking, type Verdict } from '../book/trial.ts';

@@ -1,5 +1,4 @@
 /** Slow: what people run at home, all on one cluster, which is upgraded and restored. With --full, it grows to three machines. */
-
 import { join } from 'node:path';
 import { METRICS_DEFAULTS } from '../../cluster/features/metrics.ts';
 import { discardRehearsal } from '../../cluster/in-lab/rehearsal.ts';

@@ -1,5 +1,4 @@
 /** Proofs for a lab in which the chapters on public certificates and on alerts have run. Each resolves with what is wrong. */
-
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';

@@ -1,5 +1,4 @@
 /** A node pulls an image from `public-registry.ts`, which runs in the lab at the workstation's address. */
-
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,4 @@
 /** Slow: a backup becomes a cluster, first in a rehearsal, and then for real. */
-
 import { copyFileSync, globSync, mkdtempDisposableSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

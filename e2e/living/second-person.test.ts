@@ -1,5 +1,4 @@
 /** The proof of `second-person.ts` with a real API server and its controllers, but without machines. */
-
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { apiServerWith, CLUSTER_ENV, STATE } from './api-server.ts';

@@ -1,5 +1,4 @@
 /** The book's trial of a new root on an emulated PC, with its real boot loaders and Debian's kernel. */
-
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,5 +1,4 @@
 /** A thief's copies of the keys open the lab's cluster before the page After a theft, and not afterwards. */
-
 import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,5 +1,4 @@
 /** The trials of the suite `rolling` that upgrade: three machines with ledgers, built with the former versions. */
-
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { setInPlan } from '../../cluster/plan/edit.ts';
 import { VERSIONS } from '../../cluster/plan/versions.ts';

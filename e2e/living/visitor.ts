@@ -1,5 +1,4 @@
 /** A reader who has imported the anchor into Chromium, and opens the lab's sites through the port on loopback. */
-
 import { mkdirSync, mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

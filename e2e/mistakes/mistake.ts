@@ -1,5 +1,4 @@
 /** A mistake that readers make: brought about, seen, found in the chapter's own table, mended. */
-
 import type { BookLab } from '../book/book-lab.ts';
 import { soon } from '../book/trial.ts';
 import { type Act, act, doAsPrinted } from './act.ts';

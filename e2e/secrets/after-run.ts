@@ -1,5 +1,4 @@
 /** After a full run: no secret is in what the runner keeps, in what the machine logs, or was on a command line. */
-
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

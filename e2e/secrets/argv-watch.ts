@@ -2,7 +2,6 @@
  * The command lines of all processes, here and on the machine, looked at again and again while the book runs. Who lives
  * for less than the pause between two looks may be missed: the lint rule is what sees every step's text.
  */
-
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { numbersIn, textOf } from '../../lab/machine/proc.ts';

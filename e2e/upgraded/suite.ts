@@ -1,5 +1,4 @@
 /** Slow: a cluster that an earlier edition has built comes along to this one, with everything on its disks. */
-
 import { mkdtempDisposableSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,5 +1,4 @@
 /** Two nodes mount one volume, and the driver of the first pauses after each of its commands in turn. */
-
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

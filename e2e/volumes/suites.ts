@@ -1,5 +1,4 @@
 /** Slow: the class `block`, judged by Kubernetes' own tests, by hard trials, and by two real databases. */
-
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assignAddresses } from '../book/addresses.ts';

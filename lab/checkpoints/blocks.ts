@@ -4,7 +4,7 @@
  */
 import { createCipheriv, hash, randomBytes } from 'node:crypto';
 import { closeSync, openSync, readSync } from 'node:fs';
-import { mkdir, open, readdir, readFile, rename, rm, stat, statfs, writeFile } from 'node:fs/promises';
+import { open, readdir, readFile, rename, rm, stat, statfs, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { constants, crc32, zstdCompress, zstdDecompress } from 'node:zlib';
@@ -63,16 +63,10 @@ export class Blocks {
   readonly #met = new Map<string, string>();
   readonly #key = randomBytes(16);
 
-  private constructor(dir: string, spare: number) {
+  /** `dir` exists. `spare`: bytes that stay free on the disk, even if a save fails for it. */
+  constructor(dir: string, spare: number) {
     this.#dir = dir;
     this.#spare = spare;
-  }
-
-  /** `spare`: bytes that stay free on the disk, even if a save fails for it. */
-  static async open(dir: string, spare = 0): Promise<Blocks> {
-    const blocks = new Blocks(dir, spare);
-    await mkdir(dir, { recursive: true, mode: 0o700 });
-    return blocks;
   }
 
   /** Stores `bytes` and resolves with the block's name. The caller may reuse the buffer afterward. */

@@ -20,11 +20,8 @@ export async function extentsOf(file: string): Promise<Extent[]> {
   const { output } = await run(['perl', '-e', SEEK, file], {
     what: `finding the allocated blocks of ${file}`,
   });
-  return output
-    .split('\n')
-    .filter(Boolean)
-    .map(line => {
-      const [from, to] = line.split(' ').map(Number);
-      return { from: from!, to: to! };
-    });
+  return Array.from(output.matchAll(/^(\d+) (\d+)$/gm), ([, from, to]) => ({
+    from: Number(from),
+    to: Number(to),
+  }));
 }

@@ -108,10 +108,10 @@ export class CheckpointStore {
         flush(this.#dir);
       } catch (error) {
         await rm(draft, { recursive: true, force: true });
-        await this.#shrink(blocks, this.#limit);
         throw error;
+      } finally {
+        await this.#shrink(blocks);
       }
-      await this.#shrink(blocks, this.#limit);
     });
   }
 
@@ -129,7 +129,7 @@ export class CheckpointStore {
       const folder = join(this.#dir, name);
       const checkpoint = this.#read(name);
       if (!checkpoint) {
-        await this.#shrink(blocks, this.#limit);
+        await this.#shrink(blocks);
         throw damaged(folder, 'its state.json is missing or damaged');
       }
       const { trees, linked } = checkpoint;
@@ -151,7 +151,7 @@ export class CheckpointStore {
   async remove(name: string): Promise<void> {
     await this.#locked(async blocks => {
       await this.#drop(name);
-      await this.#shrink(blocks, this.#limit);
+      await this.#shrink(blocks);
     });
   }
 
@@ -174,14 +174,15 @@ export class CheckpointStore {
   /** A save that was killed has left a draft, and blocks that it hasn't flushed. */
   async #removeDrafts(blocks: Blocks): Promise<void> {
     const drafts = (await readdir(this.#dir)).filter(name => /^\..*\.draft$/.test(name));
-    if (drafts.length > 0) await this.#shrink(blocks, this.#limit);
+    if (drafts.length > 0) await this.#shrink(blocks);
     for (const name of drafts) await this.#drop(name);
   }
 
   async #locked<T>(work: (blocks: Blocks) => Promise<T>): Promise<T> {
-    await mkdir(this.#dir, { recursive: true, mode: 0o700 });
+    const blocks = join(this.#dir, '.blocks');
+    await mkdir(blocks, { recursive: true, mode: 0o700 });
     await using _lock = await takeLock(join(this.#dir, '.lock'), 'a saved state');
-    return await work(await Blocks.open(join(this.#dir, '.blocks'), this.#spare));
+    return await work(new Blocks(blocks, this.#spare));
   }
 
   /** The least recently used first. */
@@ -206,7 +207,7 @@ export class CheckpointStore {
   }
 
   /** Removes damaged checkpoints, the oldest ones beyond `limit` bytes, and the blocks that none of the others uses. */
-  async #shrink(blocks: Blocks, limit: number): Promise<void> {
+  async #shrink(blocks: Blocks, limit = this.#limit): Promise<void> {
     const sizes = await blocks.sizes();
     const wanted = new Set<string>();
     const files = new Set<number>();

@@ -1,6 +1,8 @@
 /** What is said on the keeper's socket: one request a connection, one answer, each a line of JSON. */
 import { createConnection } from 'node:net';
+import { text } from 'node:stream/consumers';
 import { type ErrorCode, KfsError } from '../../base/errors.ts';
+import type { Boot } from '../machine/boot.ts';
 import type { Emulator } from '../machine/qemu.ts';
 import type { UmlKernel } from '../machine/uml.ts';
 import type { Uplink } from '../network/uplink.ts';
@@ -46,7 +48,7 @@ export interface MachineStatus {
   mac: string;
   power: 'on' | 'off' | 'stopping';
   /** What it was started from, while it is on. */
-  from?: 'installer' | 'disk' | 'image' | 'stick' | 'network';
+  from?: Boot['from'];
   /** The stick that is plugged in. */
   stick?: string;
   /** When the power state last changed, ISO 8601. */
@@ -96,23 +98,14 @@ export interface Launch {
 }
 
 /** Asks the keeper. Its refusals come back as the errors that they are. */
-export function ask(socketPath: string, request: Request): Promise<LabStatus | undefined> {
-  return new Promise((resolve, reject) => {
-    const socket = createConnection(socketPath);
-    let text = '';
-    socket.setEncoding('utf8');
-    socket.on('connect', () => socket.write(`${JSON.stringify(request)}\n`));
-    socket.on('data', chunk => {
-      text += chunk;
-    });
-    socket.on('error', error => reject(notUp(error)));
-    socket.on('close', () => {
-      if (!text.endsWith('\n')) return reject(notUp());
-      const answer = JSON.parse(text) as Answer;
-      if (answer.ok) return resolve(answer.status);
-      return reject(new KfsError(answer.code, answer.message, { next: answer.next }));
-    });
-  });
+export async function ask(socketPath: string, request: Request): Promise<LabStatus | undefined> {
+  const socket = createConnection(socketPath);
+  socket.write(`${JSON.stringify(request)}\n`);
+  const line = await text(socket).catch(cause => Promise.reject(notUp(cause)));
+  if (!line.endsWith('\n')) throw notUp();
+  const answer = JSON.parse(line) as Answer;
+  if (answer.ok) return answer.status;
+  throw new KfsError(answer.code, answer.message, { next: answer.next });
 }
 
 export const notUp = (cause?: unknown): KfsError =>

@@ -1,29 +1,19 @@
 /** The keeper's end of its socket: one request a connection, each a line of JSON, and every one is answered. */
-import { createServer, type Server, type Socket } from 'node:net';
+import { createServer, type Server } from 'node:net';
 import { KfsError } from '../../base/errors.ts';
 import type { Answer, Request } from './protocol.ts';
 
 /** Not listening yet. What `answer` throws is told to whoever asked; it never ends the process. */
 export function requestServer(answer: (request: Request) => Promise<Answer>): Server {
-  return createServer(client => serve(client, answer));
-}
-
-function serve(client: Socket, answer: (request: Request) => Promise<Answer>): void {
-  let text = '';
-  client.on('error', () => {});
-  client.on('data', async (chunk: Buffer) => {
-    text += chunk.toString();
-    if (!text.endsWith('\n')) return;
-    client.end(`${JSON.stringify(await reply(text, answer))}\n`);
+  const reply = async (line: string) => answer(parse(line));
+  return createServer(client => {
+    let text = '';
+    client.on('error', () => {});
+    client.on('data', async (chunk: Buffer) => {
+      text += chunk.toString();
+      if (text.endsWith('\n')) client.end(`${JSON.stringify(await reply(text).catch(refusal))}\n`);
+    });
   });
-}
-
-async function reply(line: string, answer: (request: Request) => Promise<Answer>): Promise<Answer> {
-  try {
-    return await answer(parse(line));
-  } catch (error) {
-    return refusal(error);
-  }
 }
 
 /** All machines hang on the keeper: a line that is no request is refused like any other. */

@@ -94,10 +94,9 @@ export class Balance {
     for (let round = 0; move && round < ROUNDS; round++) {
       const left = tasksOf(move.group).filter(({ processor }) => processor !== move.to);
       if (left.length === 0) return;
-      await keepOn(
-        move.to,
-        left.map(({ inside }) => inside),
-      );
+      // What has ended meanwhile makes no difference.
+      const input = left.map(({ inside }) => inside).join('\n');
+      await execa({ input, reject: false })`xargs --max-args=1 taskset --cpu-list --pid ${move.to}`;
     }
   }
 
@@ -141,10 +140,4 @@ function tasksOf(group: number): { inside: string; processor: number | undefined
       const allowed = allowedIn(status);
       return inside ? [{ inside, processor: allowed.length === 1 ? allowed[0] : undefined }] : [];
     });
-}
-
-/** What has ended meanwhile makes no difference. */
-async function keepOn(processor: number, tasks: string[]): Promise<void> {
-  const argv = ['--max-args=1', 'taskset', '--cpu-list', '--pid', String(processor)];
-  await execa('xargs', argv, { input: tasks.join('\n'), stdout: 'ignore', stderr: 'ignore', reject: false });
 }

@@ -57,6 +57,20 @@ describe('what a machine boots', () => {
     );
   });
 
+  test('a machine with firmware leaves a stick to its firmware, whatever is on the disk', async () => {
+    const withStick = { ...context, disk: '/nowhere', stick: context.disk, loader: false };
+    assert.deepEqual(await decideBoot(withStick), { from: 'stick', args: '' });
+  });
+
+  test('a stick whose file is gone by the power-on is named, with what to do', async () => {
+    for (const loader of [true, false])
+      await assert.rejects(decideBoot({ ...context, stick: '/gone/stick.img', loader }), {
+        code: 'lab-failed',
+        message: "the stick /gone/stick.img doesn't exist",
+        next: /create the stick with kfs run os-stick.*kfs lab stick n1 FILE.*leave out FILE/,
+      });
+  });
+
   test('a damaged boot.json is an error of the image', async () => {
     await writeFile(join(folder, 'boot.json'), '{');
     await assert.rejects(decideBoot({ ...context, image: folder }), { code: 'image-failed' });

@@ -17,20 +17,9 @@ const boot = { from: 'disk', args: '' } as const;
 test('a User-mode Linux machine has its disks in order, its card on its tap and its console on standard output', () => {
   const argv = umlArgv(kernel, machine, { from: 'disk', args: 'root=LABEL=root  rw', initrd: '/d/initrd' });
   assert.equal(argv[0], '/k/linux');
-  for (const word of [
-    'ubd0=/d/disk0.img',
-    'ubd1=/d/disk1.img',
-    'initrd=/d/initrd',
-    'mem=1024M',
-    'ssl0=fd:0,fd:1',
-  ]) {
-    assert.ok(argv.includes(word), word);
-  }
-  assert.ok(
-    argv.includes(
-      'vec0:transport=tap,ifname=tap0,depth=128,gro=1,mac=52:54:00:77:00:11,unplugged=n1.unplugged',
-    ),
-  );
+  const card = 'vec0:transport=tap,ifname=tap0,depth=128,gro=1,mac=52:54:00:77:00:11,unplugged=n1.unplugged';
+  const files = ['ubd0=/d/disk0.img', 'ubd1=/d/disk1.img', 'initrd=/d/initrd'];
+  for (const word of [...files, 'mem=1024M', 'ssl0=fd:0,fd:1', card]) assert.ok(argv.includes(word), word);
   assert.deepEqual(argv.slice(-3), ['root=LABEL=root', 'rw', 'console=ttyS0']);
 });
 
@@ -94,22 +83,13 @@ test('Secure Boot has firmware of its own, whose variables nothing else can chan
 });
 
 test('the installer is started from outside, once: on its restart the emulator ends', () => {
-  const line = qemuArgv(emulator, pc, {
-    from: 'installer',
-    kernel: '/i/vmlinuz',
-    initrd: '/i/initrd',
-    args: 'a=b',
-  });
-  assert.deepEqual(line.slice(-7), [
-    '-no-reboot',
-    '-kernel',
-    '/i/vmlinuz',
-    '-append',
-    'a=b console=ttyS0',
-    '-initrd',
-    '/i/initrd',
-  ]);
-  assert.match(line.join(' '), /drive=d0,serial=DISK0-n1,bootindex=1/);
+  const installer = { from: 'installer', kernel: '/i/vmlinuz', initrd: '/i/initrd', args: 'a=b' } as const;
+  const line = qemuArgv(emulator, pc, installer).join('|');
+  assert.ok(
+    line.endsWith('|-no-reboot|-kernel|/i/vmlinuz|-append|a=b console=ttyS0|-initrd|/i/initrd'),
+    line,
+  );
+  assert.match(line, /drive=d0,serial=DISK0-n1,bootindex=1/);
 });
 
 test('both kinds of machine get a drop-in that lets chrony step the clock at any time', () => {
@@ -117,4 +97,15 @@ test('both kinds of machine get a drop-in that lets chrony step the clock at any
     const base64 = /systemd\.unit-dropin\.chrony\.service[:=](\S+)/.exec(argv.join(' '))?.[1] ?? '';
     assert.match(atob(base64), /^ExecStartPost=-.* "makestep 1 -1" .*"maxpoll 10\.77\.0\.1 4"$/m);
   }
+});
+
+test('QEMU starts from the stick first, and for User-mode Linux it is the disk after the others', () => {
+  const [stick, fromStick] = ['/s/stick.img', { from: 'stick', args: '' } as const];
+  const order = qemuArgv(emulator, { ...pc, stick }, fromStick)
+    .filter(word => /bootindex=/.test(word))
+    .sort((a, b) => Number(a.at(-1)) - Number(b.at(-1)))
+    .map(word => word.split(',')[0]);
+  assert.deepEqual(order, ['usb-storage', 'virtio-blk-pci', 'virtio-net-pci']);
+  const disks = umlArgv(kernel, { ...machine, stick }, fromStick).filter(word => word.startsWith('ubd'));
+  assert.deepEqual(disks, ['ubd0=/d/disk0.img', 'ubd1=/d/disk1.img', 'ubd2=/s/stick.img']);
 });

@@ -28,12 +28,9 @@ export async function loaderEntry(
 ): Promise<{ initrd?: string; args: string }> {
   try {
     const image = `${disk}@@${await espOffset(disk)}`;
-    const tool = async (...argv: string[]) => {
-      const env = { MTOOLS_SKIP_CHECK: '1' };
-      const [program, ...rest] = argv;
-      return (await execa(program!, ['-i', image, ...rest], { env, stdin: 'ignore', maxBuffer: 2 ** 20 }))
-        .stdout;
-    };
+    const run = execa({ env: { MTOOLS_SKIP_CHECK: '1' }, stdin: 'ignore', maxBuffer: 2 ** 20 });
+    const tool = async (program: string, ...words: string[]) =>
+      (await run(program, ['-i', image, ...words])).stdout;
     const names = (await tool('mdir', '-b', ENTRIES)).match(/[^/\s]+\.conf/gi) ?? [];
     const entries = await Promise.all(
       names.map(async name => ({ name, ...parseEntry(await tool('mtype', `${ENTRIES}/${name}`)) })),

@@ -1,4 +1,5 @@
 /** The $50 router, as texts: the bridge with its addresses, leases, and names. Pure functions. */
+import ipaddr from 'ipaddr.js';
 import type { LabMachine, LabNetwork } from '../spec.ts';
 
 export const BRIDGE = 'br0';
@@ -35,6 +36,14 @@ export function dnsmasqConfig(
   leases: string,
   minutes?: number,
 ): string {
+  const leaseLines = [
+    `dhcp-range=${network.subnet.split('/')[0]},static,${netmask(network.subnet)},${minutes ? `${minutes}m` : '12h'}`,
+    'dhcp-authoritative',
+    `dhcp-leasefile=${leases}`,
+    ...machines.map(({ name, mac, address }) => `dhcp-host=${mac},${name},${address}`),
+    ...['router', 'dns-server', 'ntp-server'].map(option => `dhcp-option=option:${option},${network.router}`),
+    'log-dhcp',
+  ];
   return [
     `interface=${BRIDGE}`,
     'except-interface=lo',
@@ -46,7 +55,7 @@ export function dnsmasqConfig(
     `domain=${network.domain}`,
     `local=/${network.domain}/`,
     'expand-hosts',
-    ...(network.withoutLeases ? [] : leaseLines(network, machines, leases, minutes)),
+    ...(network.withoutLeases ? [] : leaseLines),
     ...machines.map(({ name, address }) => `host-record=${name}.${network.domain},${name},${address}`),
     `host-record=router.${network.domain},router,${network.router}`,
     `host-record=workstation.${network.domain},workstation,${network.workstation}`,
@@ -54,22 +63,6 @@ export function dnsmasqConfig(
     '',
   ].join('\n');
 }
-
-const leaseLines = (
-  network: LabNetwork,
-  machines: LabMachine[],
-  leases: string,
-  minutes?: number,
-): string[] => [
-  `dhcp-range=${network.subnet.split('/')[0]},static,${netmask(network.subnet)},${minutes ? `${minutes}m` : '12h'}`,
-  'dhcp-authoritative',
-  `dhcp-leasefile=${leases}`,
-  ...machines.map(({ name, mac, address }) => `dhcp-host=${mac},${name},${address}`),
-  `dhcp-option=option:router,${network.router}`,
-  `dhcp-option=option:dns-server,${network.router}`,
-  `dhcp-option=option:ntp-server,${network.router}`,
-  'log-dhcp',
-];
 
 /** Input of `nft -f -`. A router that is off gives no leases, names, time, or way out. The switch keeps working. */
 export const routerPowerRules = ({ router }: LabNetwork, isOn: boolean): string => `table ip router_off
@@ -90,8 +83,5 @@ ${
 `;
 
 /** `10.77.0.0/24` to `255.255.255.0`. */
-export function netmask(subnet: string): string {
-  const bits = 32 - Number(subnet.split('/')[1]);
-  const mask = bits === 32 ? 0 : (0xffffffff << bits) >>> 0;
-  return [24, 16, 8, 0].map(shift => (mask >>> shift) & 255).join('.');
-}
+export const netmask = (subnet: string): string =>
+  ipaddr.IPv4.subnetMaskFromPrefixLength(Number(subnet.split('/')[1])).toString();

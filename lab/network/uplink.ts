@@ -42,35 +42,16 @@ export function chooseUplink(has: (program: string) => string | undefined = find
  * The host's loopback stays out of the machines' reach.
  */
 export function uplinkArgv(uplink: Uplink, pid: string): string[] {
+  if (uplink.kind === 'none') return [];
+  const [program, users, net] = [findProgram(uplink.kind)!, `/proc/${pid}/ns/user`, `/proc/${pid}/ns/net`];
   if (uplink.kind === 'slirp4netns') {
-    const where = [`--userns-path=/proc/${pid}/ns/user`, '--netns-type=path', `/proc/${pid}/ns/net`];
-    return [
-      findProgram('slirp4netns')!,
-      '--configure',
-      '--mtu=1500',
-      '--disable-host-loopback',
-      ...where,
-      UPLINK_DEVICE,
-    ];
+    const where = [`--userns-path=${users}`, '--netns-type=path', net];
+    return [program, '--configure', '--mtu=1500', '--disable-host-loopback', ...where, UPLINK_DEVICE];
   }
-  if (uplink.kind === 'pasta') {
-    const where = ['--userns', `/proc/${pid}/ns/user`, '--netns', `/proc/${pid}/ns/net`];
-    const none = ['-t', 'none', '-u', 'none', '-T', 'none', '-U', 'none', '--no-map-gw'];
-    const user = process.getuid?.() === 0 ? ['--runas', '0'] : [];
-    return [
-      findProgram('pasta')!,
-      '-f',
-      '--config-net',
-      ...user,
-      '-I',
-      UPLINK_DEVICE,
-      '--dns-forward',
-      UPLINK_DNS,
-      ...none,
-      ...where,
-    ];
-  }
-  return [];
+  const user = process.getuid?.() === 0 ? ['--runas', '0'] : [];
+  const network = ['-I', UPLINK_DEVICE, '--dns-forward', UPLINK_DNS];
+  const none = ['-t', 'none', '-u', 'none', '-T', 'none', '-U', 'none', '--no-map-gw'];
+  return [program, '-f', '--config-net', ...user, ...network, ...none, '--userns', users, '--netns', net];
 }
 
 /** What the program of the way out has said. */

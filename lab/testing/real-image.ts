@@ -10,7 +10,7 @@ import { makeStick } from '../../software/os-image/stick.ts';
 import type { Lab } from '../lab.ts';
 import { machinePaths } from '../paths.ts';
 import type { LabMachine } from '../spec.ts';
-import { logged } from './support.ts';
+import { logged, switchOn } from './support.ts';
 
 /** Firmware, boot loader and a kernel under emulation take minutes on a busy host. */
 const INSTALL_LIMIT_MS = 30 * 60_000;
@@ -67,10 +67,7 @@ async function startFrom(lab: Lab, name: string, stick: string): Promise<void> {
   await lab.power(name, 'on');
 }
 
-export async function start(lab: Lab, name: string): Promise<void> {
-  await lab.power(name, 'on');
-  await lab.waitForSsh(name, START_LIMIT_MS);
-}
+export const start = (lab: Lab, name: string): Promise<void> => switchOn(lab, name, START_LIMIT_MS);
 
 /** Short, but with a partition and a file system for Ignition to make. */
 const configOf = ({ name, disk, mac }: LabMachine, folder: string): string => `

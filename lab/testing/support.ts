@@ -48,9 +48,9 @@ export async function sshTo(lab: Lab, image: string, name: string, command: stri
   return stdout.trim();
 }
 
-export async function switchOn(lab: Lab, name: string): Promise<void> {
+export async function switchOn(lab: Lab, name: string, limitMs = BOOT_LIMIT_MS): Promise<void> {
   await lab.power(name, 'on');
-  await lab.waitForSsh(name, BOOT_LIMIT_MS);
+  await lab.waitForSsh(name, limitMs);
 }
 
 let testImage: Promise<string> | undefined;

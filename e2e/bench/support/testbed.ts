@@ -1,5 +1,4 @@
 /** Starts the rig and an sshd behind it, in a temporary folder; ends and removes both. */
-
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { masterArgv } from '../../../runner/machine/argv.ts';

@@ -4,14 +4,14 @@
  */
 import { setGitServer } from '../../cluster/in-lab/git-server.ts';
 import type { BookLab } from '../book/book-lab.ts';
-import { lacking, type Verdict } from '../book/trial.ts';
+import { lacking } from '../book/trial.ts';
 import type { Database } from './commits.ts';
 import { graphAndLogsOf } from './graphs.ts';
 import { newMessages } from './messages.ts';
 import { proveByHand } from './trials.ts';
 import { logIn, visitPublic } from './visitor.ts';
 
-type Proof = (lab: BookLab) => Verdict;
+type Proof = (lab: BookLab) => Promise<string[]>;
 
 export const FEEDS: Database = { namespace: 'feeds', cluster: 'db' };
 
@@ -28,6 +28,12 @@ health() { kfs --state "$KFS_STATE" health || true; }`;
 
 /** In the reader's shell and clone. Rejects with the output if a command fails. */
 const shell = (lab: BookLab, script: string): Promise<string> => lab.shell(`${PRELUDE}\n${script}`);
+
+/** The script must succeed, and print all of these. */
+const proof =
+  (script: string, ...patterns: RegExp[]): Proof =>
+  async lab =>
+    lacking(await shell(lab, script), ...patterns);
 
 /** Needs the chapters on public certificates and on metrics. The login proves that the cluster has decrypted the password. */
 const opensInChromium: Proof = async lab => {
@@ -46,15 +52,11 @@ const opensInChromium: Proof = async lab => {
 };
 
 /** Nobody tells Flux: it finds the commit, the revert, and the drift at its own intervals. */
-const deploysUnasked: Proof = async lab => {
-  await shell(
-    lab,
-    `sed -i s/=Hello/=Pushed/ apps/greeting/kustomization.yaml; push 'Change the greeting'; greets Pushed
+const deploysUnasked =
+  proof(`sed -i s/=Hello/=Pushed/ apps/greeting/kustomization.yaml; push 'Change the greeting'; greets Pushed
 revert; greets Hello
 test "$(here get configmaps --output=name | grep --count greeting)" = 1
-here delete deployment greeting --cascade=foreground; greets Hello`,
-  );
-};
+here delete deployment greeting --cascade=foreground; greets Hello`);
 
 /** Causes a failure, waits for its alert, ends it, and waits for the recovery. */
 async function alertsOnce(
@@ -79,13 +81,12 @@ async function alertsOnce(
 }
 
 /** The commit also has a valid change, which must not arrive. */
+const MISTAKE =
+  "sed -i 's/=Hello/=Half/; s/replicas: 1/replicas: -1/' apps/greeting/*; push 'Make a mistake'";
+
 const badCommitAlertsOnce: Proof = lab =>
   alertsOnce(lab, {
-    cause: () =>
-      shell(
-        lab,
-        "sed -i 's/=Hello/=Half/; s/replicas: 1/replicas: -1/' apps/greeting/*; push 'Make a mistake'",
-      ),
+    cause: () => shell(lab, MISTAKE),
     end: () => shell(lab, 'revert'),
     says: /can't deploy: Kustomization flux-system\/apps: .*dry-run failed/,
   });
@@ -114,10 +115,8 @@ gitops sync || true; revert; gitops sync`;
 };
 
 /** One commit removes a plain PVC, the database, and the chart with its PVC. A revert brings the applications back. */
-const removalKeepsData: Proof = async lab => {
-  const said = await shell(
-    lab,
-    `sed 's/name: notes/name: plain, namespace: feeds/; s/{{.*}}/16Mi/' charts/notes/templates/claim.yaml > apps/plain.yaml
+const removalKeepsData = proof(
+  `sed 's/name: notes/name: plain, namespace: feeds/; s/{{.*}}/16Mi/' charts/notes/templates/claim.yaml > apps/plain.yaml
 push 'Add a PVC'; gitops sync
 claims() { here get pvc --output=jsonpath='{range .items[*]}{.metadata.name} {.metadata.uid} {.metadata.deletionTimestamp}{"\\n"}{end}'; }
 before=$(claims); echo "$before"
@@ -130,16 +129,12 @@ here wait helmrelease/notes --for=condition=Ready --timeout=6m
 here rollout status deployment/miniflux --timeout=6m
 test "$(claims)" = "$before"
 git rm --quiet apps/plain.yaml; push 'Remove the PVC'; here delete pvc plain; gitops sync`,
-  );
-  return lacking(
-    said,
-    /^db-\d /m,
-    /^notes /m,
-    /HelmRelease\/feeds\/notes.*deletes no data/,
-    /Cluster\/feeds\/db.*deletes no data/,
-    /feeds\/plain.*deletes no data/,
-  );
-};
+  /^db-\d /m,
+  /^notes /m,
+  /HelmRelease\/feeds\/notes.*deletes no data/,
+  /Cluster\/feeds\/db.*deletes no data/,
+  /feeds\/plain.*deletes no data/,
+);
 
 /** The keys travel in a pipe, so that the search itself leaves no trace. */
 const keysStayHidden: Proof = async lab => {
@@ -161,33 +156,25 @@ done`,
 };
 
 /** While Flux is suspended, source-controller fetches a commit, and nothing deploys it. Flux stays suspended. */
-const isSuspended: Proof = async lab => {
-  const said = await shell(
-    lab,
-    `revision() { kubectl get "$1" apps --namespace=flux-system --output=jsonpath="{.status.$2}" | grep "$(git rev-parse HEAD)"; }
+const isSuspended = proof(
+  `revision() { kubectl get "$1" apps --namespace=flux-system --output=jsonpath="{.status.$2}" | grep "$(git rev-parse HEAD)"; }
 push 'Wait for gitops resume'
 soon 'revision gitrepository artifact.revision'; sleep 30
 if revision kustomization lastAttemptedRevision; then echo 'Flux has tried the commit'; false; fi
 greets Hello; health`,
-  );
-  return lacking(said, /GitOps is suspended/);
-};
+  /GitOps is suspended/,
+);
 
 /** The controllers run, but haven't held their leases since etcd was restored. This also works in a rehearsal. */
-const hasNotRunSinceRestore: Proof = async lab => {
-  await shell(
-    lab,
-    `kubectl wait deployment/{kustomize,helm}-controller --namespace=flux-system --for=condition=Available --timeout=10m
+const hasNotRunSinceRestore =
+  proof(`kubectl wait deployment/{kustomize,helm}-controller --namespace=flux-system --for=condition=Available --timeout=10m
 soon 'kubectl logs deployment/kustomize-controller --namespace=flux-system --since=1m | grep "leases.*is forbidden"'
 renewed=$(kubectl get lease {kustomize,helm}-controller-leader-election --namespace=flux-system \\
   --output=jsonpath='{range .items[*]}{.spec.renewTime}{"\\n"}{end}' | date --file=- +%s | sort | tail --lines=1)
 restored=$(ssh -n -F "$KFS_SSH_CONFIG" "$KFS_FIRST" sudo stat --format=%W /var/lib/etcd/data)
-echo "the last lease is of $renewed, and etcd's data of $restored"; test "$renewed" -lt "$restored"`,
-  );
-};
+echo "the last lease is of $renewed, and etcd's data of $restored"; test "$renewed" -lt "$restored"`);
 
-const resumes: Proof = async lab =>
-  lacking(await shell(lab, 'gitops resume; gitops sync; greets Hello'), /Applied revision/);
+const resumes = proof('gitops resume; gitops sync; greets Hello', /Applied revision/);
 
 export const GITOPS = {
   opensInChromium,

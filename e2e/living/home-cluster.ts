@@ -176,8 +176,7 @@ async function rehearse(cluster: TestCluster): Promise<string[]> {
     const options = ['--keep', '--memory=6144', `--passphrase-file=${paper}`];
     const report = await cluster.steps('restore', 'rehearsal', ...options);
     const wrong = await verifyCommits(rehearsal, FEEDS, 'latest');
-    await GITOPS.hasNotRunSinceRestore(rehearsal);
-    return [...(report.match(NOT_BACK) ?? []), ...wrong];
+    return [...(report.match(NOT_BACK) ?? []), ...wrong, ...(await GITOPS.hasNotRunSinceRestore(rehearsal))];
   } finally {
     await discardRehearsal(rehearsal.paths);
   }

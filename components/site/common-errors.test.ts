@@ -188,6 +188,28 @@ const EXACTLY: [string, ...string[]][] = [
   ['listen tcp :5000: bind: address already in use', ':5000'],
   ['x509: certificate signed by unknown authority', 'or from Go'],
   ['listen tcp 0.0.0.0:6443: bind: address already in use', '6443'],
+  ['web-0   0/2     Pending   0          5m', '0/1 Pending'],
+  ['web-0   0/1     ContainerStatusUnknown   1   3d', 'imminent node shutdown'],
+  ['Error: secret "db" not found', 'configmap'],
+  ['curl: (60) SSL certificate problem: unable to get local issuer certificate', 'problem: unable'],
+  ['transport: authentication handshake failed: context canceled', 'context canceled'],
+  ["0/3 nodes are available: 3 node(s) didn't match pod affinity rules.", 'pod affinity rules'],
+  [
+    'kubernetes cluster unreachable: the server has asked for the client to provide credentials',
+    'logged in',
+    'Kubernetes cluster',
+  ],
+  ['web.service: Main process exited, code=exited, status=203/EXEC', '203/EXEC', 'Failed with result'],
+  ['dial unix /run/containerd/containerd.sock: connect: permission denied', 'permission denied'],
+  ['dial unix /run/containerd/containerd.sock: connect: connection refused', 'connection refused'],
+  ['http: TLS handshake error from 10.77.0.2:4711: EOF', 'EOF'],
+  ['http: TLS handshake error from 10.77.0.2:4711: remote error: tls: bad certificate', 'bad certificate'],
+  [
+    'The Service "web" is invalid: spec.ports[0].nodePort: Invalid value: 30080: provided port is already allocated',
+    'provided port',
+  ],
+  ["dependency 'flux-system/base' is not ready", 'Dependencies'],
+  ['write /tmp/restic-temp-pack-14: no space left on device', 'disk quota'],
 ];
 
 for (const [message, ...expected] of EXACTLY)
@@ -219,6 +241,9 @@ test('a stock phrase, a number, or a command alone finds no row', () => {
     'error: timed out',
     'pods "web" not found',
     'rpc error: code = NotFound',
+    'secret "db" created, but pods "web" not found',
+    'web-0   1/1     Running   0          5m',
+    'error: the operation could not be completed',
     'Exit Code: 1',
     'exited with status 1',
     'HEALTH_OK',

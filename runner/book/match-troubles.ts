@@ -83,8 +83,11 @@ function matchOf(trouble: Trouble, text: string): Match | undefined {
   for (const [start, end] of found.flatMap(({ places }) => places))
     for (let at = start; at < end; at++) covered.add(at);
   const quoted = only(text, at => covered.has(at));
-  // `bind: address already in use` and `6443` say little each, but enough together.
-  const isComplete = found.length > 1 && found.length === quotations.length;
+  // `bind: address already in use` and `6443` say little each, but enough together. Plain words never do.
+  const isComplete =
+    found.length > 1 &&
+    found.length === quotations.length &&
+    found.some(({ span }) => /\P{L}/u.test(span.text));
   const hasMessage = isComplete || found.some(({ span }) => isMessage(span.text, span === trouble.seen[0]));
   const letters = lettersIn(quoted);
   const hasPhrase =

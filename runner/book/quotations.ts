@@ -16,8 +16,8 @@ const STOCK = new Set(
 const MOST_STOCK_WORDS = 5;
 export const FEWEST_LETTERS = 7;
 
-/** A machine's name, an address, and a number between words vary. Any other number is a code, such as a port. */
-const VARYING = /(\bn\d\b|\b\d+(?:\.\d+){3}\b|(?<= )\d+(?:\.\d+)?(?= ))/;
+/** A machine's name, an address, a count such as 0/1, and a number between words vary. Any other number is a code, such as a port. */
+const VARYING = /(\bn\d\b|\b\d+(?:\.\d+){3}\b|\b\d+\/\d+\b|(?<= )\d+(?:\.\d+)?(?= ))/;
 
 export const isCommand = (quoted: string): boolean => COMMAND.test(quoted);
 
@@ -29,8 +29,8 @@ export const tellingLettersIn = (text: string): number =>
 
 /** Whether it identifies a row alone. One word does only if it's a name, such as `OOMKilled` or `OSD_FULL`. */
 export function isMessage(quoted: string, opensRow: boolean): boolean {
-  // `NotFound` is two stock words.
-  const words = quoted.replace(/(?<=[a-z])(?=[A-Z])/g, ' ');
+  // `NotFound` is two stock words, but `ContainerStatusUnknown` is a name.
+  const words = quoted.replace(/\b([A-Z][a-z]+)(?=[A-Z][a-z]+\b)/g, '$1 ');
   const isStock = tellingLettersIn(words) === 0 && words.trim().split(' ').length <= MOST_STOCK_WORDS;
   if (isStock || lettersIn(quoted) < FEWEST_LETTERS) return false;
   return quoted.includes(' ') || /^\w+[A-Z_]\w*$/.test(quoted) || (opensRow && /\P{L}/u.test(quoted));
@@ -44,19 +44,26 @@ export const normal = (text: string): string =>
     .replace(/[“”]|\\+"/g, '"')
     .replace(/\s+/g, ' ');
 
-/** Where a normalized text has the quotation's fixed words, as pairs of start and end. An ellipsis stands for anything. */
+/**
+ * Where a normalized text has the quotation's fixed words, as pairs of start and end. An ellipsis stands for
+ * anything, but between quotation marks only for one name.
+ */
 export function placesOf(quoted: string, text: string): [number, number][] {
   const parts = normal(quoted)
     .split('…')
     .map(part => part.trim())
     .filter(Boolean);
-  const pattern = parts.map(part => patternOf(part, lettersIn(quoted) > 0)).join('.{0,300}?');
+  const gapBefore = (index: number) =>
+    parts[index - 1]!.endsWith('"') && parts[index]!.startsWith('"') ? '[^"]{0,300}' : '.{0,300}?';
+  const pattern = parts
+    .map((part, index) => (index > 0 ? gapBefore(index) : '') + patternOf(part, lettersIn(quoted) > 0))
+    .join('');
   return (new RegExp(pattern, 'd').exec(text)?.indices?.slice(1) ?? []) as [number, number][];
 }
 
 function patternOf(part: string, mayVary: boolean): string {
   const pieces = (mayVary ? part.split(VARYING) : [part]).map((piece, index) => {
-    if (index % 2 === 1) return piece.startsWith('n') ? String.raw`[\w.-]{1,63}` : String.raw`\d[\d.]*`;
+    if (index % 2 === 1) return piece.startsWith('n') ? String.raw`[\w.-]{1,63}` : String.raw`\d[\d./]*`;
     return `(${piece.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')})`;
   });
   const edge = (character = '') => (/\w/.test(character) ? String.raw`\b` : '');

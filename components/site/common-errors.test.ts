@@ -42,6 +42,7 @@ const KUBECTL: [string, RegExp][] = [
     /create it again/,
   ],
   ['error: deployment "web" exceeded its progress deadline', /rollout undo/],
+  ['error waiting for etcd connection: timed out waiting for the condition', /kfs health/],
   ['error: Metrics API not available', /metrics-server/],
   ['Error from server (ServiceUnavailable): no endpoints available for service "shop"', /selector/],
 ];
@@ -244,6 +245,7 @@ test('a stock phrase, a number, or a command alone finds no row', () => {
     'secret "db" created, but pods "web" not found',
     'web-0   1/1     Running   0          5m',
     'error: the operation could not be completed',
+    'apiserver received an error that is not an metav1.Status: EOF',
     'Exit Code: 1',
     'exited with status 1',
     'HEALTH_OK',

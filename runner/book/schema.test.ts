@@ -24,7 +24,7 @@ const MISTAKES: [string, RegExp][] = [
   ],
   [`${ROUTE}, allow: soon }`, /^3: .*a duration/],
   [`${ROUTE}, has: [prat] }`, /^3: .*`prat`, which is no part/],
-  [`${ROUTE}, to: part/one }`, /^3: .*which is no step/],
+  [`${ROUTE}, to: part/none }`, /^3: .*`part\/none`, which is no/],
   [`${ROUTE}, lessons: [go] }`, /^3: .*which is no page/],
   [`${ROUTE} }\n  - { name: r, title: S, about: B }`, /^4: .*repeats `r`/],
   ['title: again', /^2: this isn't valid YAML/],

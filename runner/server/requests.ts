@@ -191,5 +191,5 @@ function selectionOf(hub: Hub, ask: Asked<'series' | 'series.preview'>): Selecti
   assertPlan(hub);
   const { what, from, to, route, stale, subjects } = ask;
   for (const name of [...what, from, to]) if (name) assertNamed(hub, name);
-  return { what, to, route, stale, subjects };
+  return { what, from, to, route, stale, subjects };
 }

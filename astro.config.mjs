@@ -59,9 +59,7 @@ const shown = {
   sources: Object.fromEntries(read.chapters.map(({ page }) => [page.slug, page.file])),
   downloads: site.downloads,
   commands: await commandsFor(
-    read.chapters
-      .filter(({ page }) => site.only?.includes(page.file) ?? true)
-      .map(({ parsed }) => parsed.source),
+    read.chapters.map(({ parsed }) => parsed.source),
     site.root,
   ),
   planFields: fieldsOf(planJsonSchema()),
@@ -145,7 +143,7 @@ export default defineConfig({
         ['Head', 'Header', 'PageTitle', 'Sidebar', 'Footer'].map(name => [name, override(name)]),
       ),
     }),
-    ...(site.only ? [] : [searchIndex(glossary)]),
+    searchIndex(glossary),
   ],
   vite: {
     // As a constant, it keeps the cluster's code out of other books' scripts.

@@ -1,19 +1,16 @@
 import { defineCollection } from 'astro:content';
-import { join, relative } from 'node:path';
 import { i18nLoader } from '@astrojs/starlight/loaders';
 import { docsSchema, i18nSchema } from '@astrojs/starlight/schema';
 import { glob } from 'astro/loaders';
 import { directoryUrl, pageId, siteSettings } from './components/site/settings.ts';
 
 const site = siteSettings();
-const patternOf = (file: string) =>
-  relative(site.docs, join(site.book, file)).replace(/[*?!()[\]{}]/g, '\\$&');
 
 export const collections = {
   docs: defineCollection({
     loader: glob({
       base: directoryUrl(site.docs),
-      pattern: site.only?.map(patternOf) ?? '**/[^_]*.{md,mdx}',
+      pattern: '**/[^_]*.{md,mdx}',
       generateId: ({ entry }) => pageId(entry),
     }),
     schema: docsSchema(),

@@ -19,8 +19,6 @@ export interface SiteSettings {
   cache: string;
   /** The site is built to be printed, and has the page that holds the whole book. */
   print: boolean;
-  /** The files of the only pages to build. */
-  only?: string[];
   downloads: Downloads;
   /** In place of `repository` and `site` in book.yaml. */
   repository?: string;
@@ -46,7 +44,6 @@ export function siteSettings(env: NodeJS.ProcessEnv = process.env): SiteSettings
     out: resolve(root, env.KFS_SITE_OUT ?? 'dist'),
     cache: resolve(root, env.KFS_SITE_CACHE ?? join('node_modules', '.cache', 'kfs-site', 'dev')),
     print: env.KFS_SITE_PRINT === '1',
-    only: env.KFS_SITE_ONLY?.split('\n'),
     downloads: JSON.parse(env.KFS_SITE_DOWNLOADS ?? '{}') as Downloads,
     repository: env.KFS_SITE_REPOSITORY,
     address: env.KFS_SITE_ADDRESS,

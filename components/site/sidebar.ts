@@ -6,6 +6,6 @@ export function sidebarOf(outline: ShownOutline, withOutlinePage: boolean): Star
   const pages = outline.parts
     .flatMap(part => part.chapters.filter(chapter => chapter.written))
     .flatMap(chapter => [chapter, ...chapter.pages.filter(page => page.written)])
-    .map(({ slug, title }) => ({ link: `/${slug}/`, label: title }));
-  return withOutlinePage ? [{ link: '/outline/', label: 'The whole book' }, ...pages] : pages;
+    .map(({ slug, title }) => ({ slug, label: title }));
+  return withOutlinePage ? [{ slug: 'outline', label: 'The whole book' }, ...pages] : pages;
 }

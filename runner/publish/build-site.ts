@@ -22,14 +22,12 @@ export interface BuildOptions {
   log?: (text: string) => void;
   /** With the page that holds the whole book, to be printed. */
   print?: boolean;
-  /** Of the book's pages, only those with these files, as the manifest names them. Such a site has no search. */
-  only?: string[] | undefined;
   /** What the pages offer for download. */
   downloads?: Downloads;
   /** Further files for the root of the site: the name there, and the file to copy. */
   files?: Record<string, string>;
   /** Ends the build; the site that was there stays. */
-  signal?: AbortSignal | undefined;
+  signal?: AbortSignal;
 }
 
 const ASTRO = join(CHECKOUT, 'node_modules', 'astro', 'bin', 'astro.mjs');
@@ -60,7 +58,7 @@ export async function withAstroLock<T>(work: () => Promise<T>, signal?: AbortSig
 }
 
 async function runAstro(
-  { book, base, site, repository, out, log, print, only, downloads, signal }: BuildOptions,
+  { book, base, site, repository, out, log, print, downloads, signal }: BuildOptions,
   cache: string,
 ): Promise<void> {
   // A start that finds the site in the cache doesn't need execa.
@@ -75,7 +73,6 @@ async function runAstro(
       KFS_SITE_CACHE: cache,
       KFS_SITE_COLORS: join(CACHE, 'colors'),
       KFS_SITE_DOWNLOADS: JSON.stringify(downloads ?? {}),
-      KFS_SITE_ONLY: only?.join('\n'),
       KFS_SITE_ADDRESS: site,
       KFS_SITE_REPOSITORY: repository,
       ...(print && { KFS_SITE_PRINT: '1' }),

@@ -29,8 +29,8 @@ export interface RunningServer<P extends Plan = Plan> {
   url: string;
   port: number;
   hub: Hub<P>;
-  /** Serves another build of the book from now on. What a partial one lacks comes from the last whole one. */
-  setSite(site: Site, isPartial?: boolean): void;
+  /** Serves another build of the book from now on. */
+  setSite(site: Site): void;
   /** Lets running steps run. */
   close(): Promise<void>;
 }
@@ -40,18 +40,9 @@ export async function startServer<P extends Plan>(options: ServerOptions<P>): Pr
   const endpoint: Endpoint = { port, token: randomBytes(32).toString('hex') };
   const hub = new Hub(runner, randomBytes(8).toString('hex'), paths, further);
   const { runs } = hub;
-  const pagesOf = (sites: Site[]) => ({
-    serve: serveSite(...sites.map(({ folder }) => folder)),
-    scripts: [...new Set(sites.flatMap(({ scripts }) => scripts))],
-  });
-  let whole = site;
-  let partial: Site | undefined;
-  let pages = pagesOf([site]);
-  const setSite = (next: Site, isPartial = false) => {
-    if (isPartial) partial = next;
-    else whole = next;
-    // A tab that came from the partial build still loads its scripts from there.
-    pages = pagesOf(isPartial ? [next, whole] : [next, ...(partial ? [partial] : [])]);
+  let pages = { serve: serveSite(site.folder), scripts: site.scripts };
+  const setSite = (next: Site) => {
+    pages = { serve: serveSite(next.folder), scripts: next.scripts };
   };
 
   const http = createServer((request, response) => {

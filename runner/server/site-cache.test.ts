@@ -57,11 +57,3 @@ test('a build that was cut short is done again, and old ones are forgotten', asy
   }
   assert.equal(readdirSync(site.sources.cache).length, 3);
 });
-
-test('partial builds never push out the whole one that is served with them', async t => {
-  const { sources, builds } = fixture(t);
-  await prepareSite(sources);
-  for (const page of 'abcd') await prepareSite({ ...sources, only: [page] });
-  await prepareSite(sources);
-  assert.equal(builds.length, 5);
-});

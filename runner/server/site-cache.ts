@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, stat, utimes } from 'node:fs/promises';
-import { extname, join, relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { z } from 'zod';
 import { readJsonIfIntact } from '../../base/json-file.ts';
 import { replaceFile } from '../../base/replace-file.ts';
@@ -19,8 +19,6 @@ export interface SiteSources {
   book: string;
   /** Where builds are kept. */
   cache: string;
-  /** The files of the only pages that `build` writes. */
-  only?: string[] | undefined;
   /** Writes the site of a book into a folder. */
   build(book: string, out: string): Promise<void>;
 }
@@ -45,21 +43,24 @@ const MAKERS = [
   'e2e',
 ];
 const KEEP = 3;
-const PARTIAL = '.partial';
 /** Written last: a build without it was cut short. */
 const STAMP = '.kfs-scripts.json';
 
-/** `building` is awaited before a build. */
-export async function prepareSite(sources: SiteSources, building: () => unknown = () => {}): Promise<Site> {
-  const folder = join(sources.cache, (await sourcesDigest(sources)) + (sources.only ? PARTIAL : ''));
+/** `building` is told when it will take a moment. */
+export async function prepareSite(sources: SiteSources, building: () => void = () => {}): Promise<Site> {
+  const digest = await sourcesDigest(sources);
+  const folder = join(sources.cache, digest);
   const scripts = readStamp(folder) ?? (await buildInto(folder, sources, building));
   await forgetOld(sources.cache, folder);
   return { folder, scripts };
 }
 
 /** sha256 hex, shortened, over names and contents of everything that the pages are made from. */
-async function sourcesDigest({ checkout, book, only }: SiteSources): Promise<string> {
-  const hash = createHash('sha256').update(only?.join() ?? '');
+export async function sourcesDigest({
+  checkout,
+  book,
+}: Pick<SiteSources, 'checkout' | 'book'>): Promise<string> {
+  const hash = createHash('sha256');
   const content = [join(book, 'content'), book].find(path => existsSync(path)) ?? book;
   for (const root of [...MAKERS.map(maker => join(checkout, maker)), content, join(book, 'public')]) {
     for (const file of await filesOf(root)) {
@@ -84,9 +85,9 @@ async function filesOf(path: string): Promise<string[]> {
 async function buildInto(
   folder: string,
   { build, book, cache }: SiteSources,
-  building: () => unknown,
+  building: () => void,
 ): Promise<string[]> {
-  await building();
+  building();
   await mkdir(cache, { recursive: true, mode: 0o700 });
   // A build that was cut short is no site; `build` replaces only what is one.
   await rm(folder, { recursive: true, force: true });
@@ -98,16 +99,14 @@ async function buildInto(
 
 const readStamp = (folder: string) => readJsonIfIntact(join(folder, STAMP), z.array(z.string()));
 
-/** Keeps the last few of each kind, by when they were last served. */
+/** Keeps the last few, by when they were last served. */
 async function forgetOld(cache: string, current: string): Promise<void> {
   await utimes(current, new Date(), new Date());
   const builds = await Promise.all(
-    (await readdir(cache))
-      .filter(name => extname(name) === extname(current))
-      .map(async name => ({
-        path: join(cache, name),
-        at: (await stat(join(cache, name))).mtimeMs,
-      })),
+    (await readdir(cache)).map(async name => ({
+      path: join(cache, name),
+      at: (await stat(join(cache, name))).mtimeMs,
+    })),
   );
   const old = builds.sort((a, b) => b.at - a.at).slice(KEEP);
   await Promise.all(old.map(({ path }) => rm(path, { recursive: true, force: true })));

@@ -16,22 +16,18 @@ export type Serve = (request: IncomingMessage, response: ServerResponse) => void
 
 /**
  * `sirv` lists the folder's files once and serves only what is in that list: no path can lead out of it.
- * Pages are asked for again each time (they change with the book), hashed assets never. The first folder that has a file wins.
+ * Pages are asked for again each time (they change with the book), hashed assets never.
  */
-export function serveSite(...folders: string[]): Serve {
-  const lost = folders.map(folder => join(folder, '404.html')).find(existsSync);
-  const page = lost ? readFileSync(lost) : Buffer.from('Not found\n');
-  const type = lost ? 'text/html; charset=utf-8' : 'text/plain; charset=utf-8';
-  return folders.reduceRight<Serve>(
-    (otherwise, folder) => {
-      const files = sirv(folder, { etag: true, dotfiles: false, setHeaders: cacheFor });
-      return (request, response) => files(request, response, () => otherwise(request, response));
-    },
-    (request, response) => {
+export function serveSite(folder: string): Serve {
+  const files = sirv(folder, { etag: true, dotfiles: false, setHeaders: cacheFor });
+  const lost = join(folder, '404.html');
+  const page = existsSync(lost) ? readFileSync(lost) : Buffer.from('Not found\n');
+  const type = existsSync(lost) ? 'text/html; charset=utf-8' : 'text/plain; charset=utf-8';
+  return (request, response) =>
+    files(request, response, () => {
       response.writeHead(404, { 'Content-Type': type, 'Content-Length': page.length });
       response.end(request.method === 'HEAD' ? undefined : page);
-    },
-  );
+    });
 }
 
 function cacheFor(response: ServerResponse, path: string): void {

@@ -15,33 +15,23 @@ export interface Watched {
   compile(): Promise<Manifest>;
   /** null while there is none; throws for an invalid one. */
   loadPlan(): Plan | null;
-  /** Builds the pages anew, or `only` some; resolves when they can be served. `building` is awaited before a build. */
-  rebuild(signal: AbortSignal, only?: string[], building?: () => unknown): Promise<Site>;
-  setSite(site: Site, isPartial?: boolean): void;
+  /** Builds the pages anew; resolves when they can be served. */
+  rebuild(): Promise<Site>;
+  setSite(site: Site): void;
 }
 
 /** Editors write in several moves: what comes within this many milliseconds is one change. */
 const SETTLE = 150;
-/** With more edited pages, it doesn't pay to build them ahead of the others. */
-const FEW = 10;
 
 /** Returns the end of it. */
 export function watchBookAndPlan(watched: Watched): () => void {
   const stop = new AbortController();
-  const edited = new Set<string>();
-  let outdated = new AbortController();
-  const book = debounced(() => bookChanged(watched, edited, outdated.signal), stop.signal);
+  const book = debounced(() => bookChanged(watched), stop.signal);
   const plan = debounced(() => planChanged(watched), stop.signal);
   mkdirSync(dirname(watched.planFile), { recursive: true, mode: 0o700 });
   const name = basename(watched.planFile);
-  // A bare folder of chapters may hold the state directory, `.kfs`, which changes with every run. Editors hide files, too.
-  const onBook = (_event: string, file: string | null) => {
-    if (`/${file}`.includes('/.')) return;
-    edited.add(`/${file}`);
-    outdated.abort();
-    outdated = new AbortController();
-    book();
-  };
+  // A bare folder of chapters may hold the state directory, `.kfs`, which changes with every run.
+  const onBook = (_event: string, file: string | null) => file?.startsWith('.') || book();
   const watchers = [
     ...(existsSync(watched.content)
       ? [watch(watched.content, { recursive: true, signal: stop.signal }, onBook)]
@@ -53,12 +43,8 @@ export function watchBookAndPlan(watched: Watched): () => void {
   return () => stop.abort();
 }
 
-/** Texts first, so that nothing old is run. Then the pages that were edited since the last whole build, and then all. */
-async function bookChanged(
-  { hub, compile, rebuild, setSite }: Watched,
-  edited: Set<string>,
-  outdated: AbortSignal,
-): Promise<void> {
+/** Texts first, so that nothing old is run; the pages follow when they are built. */
+async function bookChanged({ hub, compile, rebuild, setSite }: Watched): Promise<void> {
   let manifest: Manifest;
   try {
     manifest = await compile();
@@ -70,20 +56,12 @@ async function bookChanged(
     hub.runner.setManifest(manifest);
     hub.announceBook();
   }
-  const files = manifest.chapters.flatMap(({ pages }) => pages.map(({ file }) => file));
-  const only = files.filter(file => [...edited].some(name => `/${file}`.endsWith(name)));
-  const show = (site: Site, isPartial?: boolean) => {
-    setSite(site, isPartial);
-    if (!outdated.aborted) hub.announceSite({ state: 'ready' });
-  };
   try {
     hub.announceSite({ state: 'building' });
-    const first = async () =>
-      only.length > 0 && only.length <= FEW && show(await rebuild(outdated, only), true);
-    show(await rebuild(outdated, undefined, first));
-    if (!outdated.aborted) edited.clear();
+    setSite(await rebuild());
+    hub.announceSite({ state: 'ready' });
   } catch (error) {
-    if (!outdated.aborted) hub.announceSite({ state: 'failed', message: formatError(error) });
+    hub.announceSite({ state: 'failed', message: formatError(error) });
   }
 }
 

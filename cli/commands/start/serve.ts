@@ -90,9 +90,9 @@ async function serve(
   }
 }
 
-const sources = ({ book, paths }: Globals, signal?: AbortSignal, only?: string[]) => ({
-  ...{ checkout: CHECKOUT, book, only, cache: join(paths.root, 'site') },
-  build: (from: string, out: string) => buildSite({ book: from, base: '/', out, only, signal }),
+const sources = ({ book, paths }: Globals) => ({
+  ...{ checkout: CHECKOUT, book, cache: join(paths.root, 'site') },
+  build: (from: string, out: string) => buildSite({ book: from, base: '/', out }),
 });
 
 function watch(at: Globals, server: RunningServer): () => void {
@@ -102,7 +102,7 @@ function watch(at: Globals, server: RunningServer): () => void {
     content: existsSync(inside) ? inside : docsFolder(at.book),
     compile: () => compileBook(at.book),
     loadPlan: () => rulesOf(at).load(at.paths),
-    rebuild: (signal, only, building) => prepareSite(sources(at, signal, only), building),
+    rebuild: () => prepareSite(sources(at)),
   });
 }
 

@@ -4,7 +4,7 @@ export const whole =
   (from: number, to: number) =>
   (text: string): number => {
     const value = Number(text);
-    if (text.trim() !== '' && Number.isInteger(value) && value >= from && value <= to) return value;
+    if (/^[-+]?\d+$/.test(text.trim()) && value >= from && value <= to) return value;
     throw new InvalidArgumentError(`Write a whole number from ${from} to ${to}.`);
   };
 

@@ -7,13 +7,14 @@ import { shellWord } from '../../base/shell-word.ts';
 import { bookKubectl } from '../../cluster/kubernetes/kubectl.ts';
 import { addApp, type Wanted } from '../../cluster/operate/app/add.ts';
 import { planRemoval } from '../../cluster/operate/app/remove.ts';
-import { cloneOf, type Means } from '../../cluster/operate/app/sites.ts';
+import { type Means, pushLine } from '../../cluster/operate/app/sites.ts';
 import { openOrAttach } from '../../cluster/operate/open.ts';
 import { findTrash, requireTrash } from '../../cluster/operate/undo/trash.ts';
 import { loadPlan } from '../../cluster/plan/load.ts';
 import { type Globals, globals, teller } from '../context.ts';
 import { assertFinished } from '../procedure.ts';
 import { interruptible } from '../terminal/interruptible.ts';
+import { prompt } from '../terminal/prompt.ts';
 import { printResult } from '../terminal/result.ts';
 import { showSeries } from '../terminal/series.ts';
 import { namespaceName } from './restore/undo-session.ts';
@@ -72,7 +73,7 @@ export function register(cli: Command): void {
 async function withMeans(context: Globals, work: (means: Means) => Promise<void>): Promise<void> {
   const { paths } = context;
   const plan = loadPlan(paths.plan);
-  const runner = await openOrAttach(context);
+  await using runner = await openOrAttach(context);
   await work({
     ...{ paths, plan, runner },
     setPlan: edited => runner.setPlan(edited),
@@ -83,7 +84,7 @@ async function withMeans(context: Globals, work: (means: Means) => Promise<void>
       const next = 'see whether the cluster is healthy (kfs health), and run the same command again';
       throw new KfsError('step-failed', `${name} ${words[0]} failed: ${all}`, { next });
     },
-  }).finally(() => runner.close());
+  });
 }
 
 async function add(name: string, flags: Partial<Wanted>, context: Globals): Promise<void> {
@@ -98,9 +99,8 @@ async function add(name: string, flags: Partial<Wanted>, context: Globals): Prom
     );
     assertFinished(obstacle, `adding ${name}`);
     const url = `https://${name}.${means.plan.domain}`;
-    const git = `git -C ${shellWord(cloneOf(context.paths))}`;
     const deploy = means.plan.gitops
-      ? `${git} add apps/${name} && ${git} commit -m 'Add ${name}' apps/${name} && ${git} push`
+      ? pushLine(context.paths, 'Add', name)
       : `kfs shell kubectl apply --filename=${shellWord(folder)}`;
     const files = kept
       ? `${folder} has other manifests already. They stay as they are, without your options.`
@@ -142,7 +142,8 @@ async function confirm(name: string, { json }: Globals): Promise<void> {
     throw new KfsError('confirmation-missing', `${name} isn't removed without your consent`, {
       next: 'add --yes',
     });
-  const prompts = await import('@inquirer/prompts');
-  if (!(await prompts.confirm({ message: `Remove ${name}?`, default: false }).catch(() => false)))
-    throw new KfsError('interrupted', 'nothing has changed');
+  const unchanged = 'nothing has changed';
+  const question = { message: `Remove ${name}?`, default: false };
+  if (!(await prompt(unchanged, prompts => prompts.confirm(question))))
+    throw new KfsError('interrupted', unchanged);
 }

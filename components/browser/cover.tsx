@@ -1,14 +1,11 @@
 /** On the cover and in the outline: where to continue, and a button for each route. */
 import { ways } from 'virtual:ways';
-import { canTick, choose, hasRunner, route, stops, ticks } from './reading/reader.ts';
+import { canTick, choose, hasRunner, nextStop, route, stops, ticked } from './reading/reader.ts';
 import { BASE, saved } from './reading/saved.ts';
-import { continuation } from './reading/way.ts';
 import { ask, store } from './runner.ts';
 import { endOf, hasBegun, hrefOf, standing, standingSentence } from './standing.ts';
 import { canRunSeries } from './state.ts';
 import { Button, mounted } from './ui.tsx';
-
-const nextStop = () => continuation(stops.value, ticks.value, saved.value.last);
 
 /** Undefined until the reader has run a step, or without a runner has opened or ticked a page of the route. */
 function progress() {
@@ -19,7 +16,7 @@ function progress() {
     const next = now.next ? { href: hrefOf(now.next), title: `Continue: ${now.next.title}` } : end;
     return { ...next, words: `Progress: ${standingSentence(store.value, now)}`, more: '/progress/' };
   }
-  const done = stops.value.filter(({ slug }) => ticks.value.includes(slug)).length;
+  const done = ticked(stops.value);
   if (done === 0 && !saved.value.last) return undefined;
   const [next, more] = [nextStop(), BASE + ways.chooser];
   return {

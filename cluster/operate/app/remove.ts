@@ -2,11 +2,10 @@
 import { existsSync } from 'node:fs';
 import { z } from 'zod';
 import { KfsError } from '../../../base/errors.ts';
-import { shellWord } from '../../../base/shell-word.ts';
 import { STEPS } from '../../known-steps.ts';
 import { getAll, type Kubectl } from '../../kubernetes/kubectl.ts';
 import { reservedBy } from '../../plan/namespaces.ts';
-import { cloneOf, folderOf, type Means, prepare } from './sites.ts';
+import { folderOf, type Means, prepare, pushLine } from './sites.ts';
 
 const claim = z
   .object({
@@ -40,9 +39,8 @@ export async function planRemoval(means: Means, kubectl: Kubectl, name: string) 
     });
   const hasFlux = (runner.cell(STEPS.app.gitops, 'workstation')?.status ?? 'todo') !== 'todo';
   if (hasFlux && existsSync(folderOf(means, name))) {
-    const git = `git -C ${shellWord(cloneOf(paths))}`;
     throw new KfsError('refused', `your repository still has apps/${name}, which Flux would deploy`, {
-      next: `remove it, which stops the application and keeps its data. Then run the same command again:\n\n${git} rm -r apps/${name} && ${git} commit -m 'Remove ${name}' apps/${name} && ${git} push`,
+      next: `remove it, which stops the application and keeps its data. Then run the same command again:\n\n${pushLine(paths, 'Remove', name)}`,
     });
   }
   const change = prepare(means, edits);

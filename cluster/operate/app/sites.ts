@@ -1,6 +1,7 @@
 /** What adding and removing an application share: its lines in the plan, and the steps that follow from them. */
 import { join } from 'node:path';
 import { KfsError } from '../../../base/errors.ts';
+import { shellWord } from '../../../base/shell-word.ts';
 import { onlyTeaches } from '../../../runner/book/left-out.ts';
 import { stepById } from '../../../runner/book/order.ts';
 import { isComplete } from '../../../runner/events.ts';
@@ -26,6 +27,13 @@ export const cloneOf = ({ work }: StatePaths): string => join(work, 'gitops');
 
 export const folderOf = ({ plan, paths }: Means, name: string): string =>
   join(plan.gitops ? cloneOf(paths) : paths.work, 'apps', name);
+
+/** The line for the reader to paste, which commits only the application's directory. */
+export function pushLine(paths: StatePaths, change: 'Add' | 'Remove', name: string): string {
+  const git = `git -C ${shellWord(cloneOf(paths))}`;
+  const stage = change === 'Add' ? 'add' : 'rm -r';
+  return `${git} ${stage} apps/${name} && ${git} commit -m '${change} ${name}' apps/${name} && ${git} push`;
+}
 
 /** Refuses edits that would make the plan invalid. The result saves the plan, and runs the steps that it affects. */
 export function prepare(means: Means, edits: PlanEdit[]): () => Promise<Obstacle | undefined> {

@@ -157,8 +157,10 @@ function workloadOutcome(
   if (outcome.back) return { ...outcome, detail: count };
   const needed = unsaved.filter(({ name }) => pods.flatMap(claimsOf).includes(name));
   const missing = needed.find(({ excused }) => !excused) ?? needed[0];
-  const detail = `${count}: it needs the claim ${missing?.name}`;
-  if (missing) return { ...outcome, detail, unsaved: true, ...excusedIf(missing.excused) };
+  if (missing) {
+    const detail = `${count}: it needs the claim ${missing.name}`;
+    return { ...outcome, detail, unsaved: true, ...excusedIf(missing.excused) };
+  }
   const waiting = pods.filter(pod => !isReady(pod));
   const reason = waiting.flatMap(reasonsOf)[0];
   const isCutOff =

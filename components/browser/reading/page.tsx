@@ -4,9 +4,9 @@ import { effect } from '@preact/signals';
 import { render } from 'preact';
 import { Icon } from '../icon.tsx';
 import { mounted } from '../ui.tsx';
-import { canTick, hasRunner, here, place, route, stops, ticks } from './reader.ts';
+import { canTick, hasRunner, here, nextStop, place, route, stops, ticked, ticks } from './reader.ts';
 import { BASE, save, saved } from './saved.ts';
-import { around, continuation, type Stop } from './way.ts';
+import { around, type Stop } from './way.ts';
 
 export function followReader(): void {
   for (const link of document.querySelectorAll<HTMLElement>('.book-contents a[data-chapter]')) {
@@ -36,7 +36,6 @@ export function followReader(): void {
 }
 
 const stopsIn = (slug: string) => stops.value.filter(stop => stop.slug === slug || stop.chapter === slug);
-const ticked = (some: { slug: string }[]) => some.filter(({ slug }) => ticks.value.includes(slug)).length;
 
 function Mark({ slug }: { slug: string }) {
   const own = stopsIn(slug);
@@ -57,7 +56,7 @@ function Mark({ slug }: { slug: string }) {
 function Place() {
   const [total, done] = [stops.value.length, ticked(stops.value)];
   if (!route.value && done === 0) return null;
-  const back = place.value < 0 && canTick.value && continuation(stops.value, ticks.value, saved.value.last);
+  const back = place.value < 0 && canTick.value && nextStop();
   return (
     <div class="kfs-place">
       <p>

@@ -5,7 +5,7 @@ import { ask, store } from '../runner.ts';
 import { routeOf } from '../standing.ts';
 import { cellsOf } from '../state.ts';
 import { BASE, canSave, save, saved } from './saved.ts';
-import { stopsOf } from './way.ts';
+import { continuation, stopsOf } from './way.ts';
 
 export const hasRunner = signal(false);
 export const canTick = computed(() => !hasRunner.value && canSave.value);
@@ -28,6 +28,11 @@ export const stops = computed(() => {
   const whole = { name: '', title: '', pages: ways.pages.map(({ slug }) => slug) };
   return stopsOf(ways.pages, route.value ?? whole, pagesWithWork.value.split(','));
 });
+
+export const nextStop = () => continuation(stops.value, ticks.value, saved.value.last);
+
+export const ticked = (some: { slug: string }[]) =>
+  some.filter(({ slug }) => ticks.value.includes(slug)).length;
 
 export const here = location.pathname.slice(BASE.length).replace(/\/?(index\.html)?$/, '');
 const arrivedAt = `${here}/${location.hash}`;

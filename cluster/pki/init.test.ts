@@ -3,7 +3,9 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { chmodSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { lab, machine } from '../testing/plan.ts';
+import { parsePlan } from '../plan/load.ts';
+import type { Plan } from '../plan/plan.ts';
+import { lab, machine, planText } from '../testing/plan.ts';
 import { filesBelow } from './files.ts';
 import { init } from './init.ts';
 import { inventory } from './inventory.ts';
@@ -76,6 +78,30 @@ test('a name that is too long for X.509 is refused before the first key is made'
   const [state, plan] = [emptyState(), lab({ domain: `${'a'.repeat(60)}.internal` })];
   assert.throws(() => init(plan, state), refused(/72 characters, but X\.509 allows only 64/));
   assert.equal(existsSync(state.pki), false);
+});
+
+test('a plan that could not be certified is invalid, so it never reaches init', () => {
+  const api = (name: string, address = '10.77.0.10') => ({ api: { name, address } });
+  const fieldsOf = (change: Partial<Plan>) =>
+    parsePlan(planText(lab(change)), 'cluster.yaml').issues.map(({ path }) => path.join('.'));
+  const wrong: [Partial<Plan>, string][] = [
+    [{ machines: [] }, 'machines'],
+    [{ domain: '*.kfs.internal' }, 'domain'],
+    [{ domain: 'local' }, 'domain'],
+    [api('*.kfs.internal'), 'api.name'],
+    [api('10.77.0.10'), 'api.name'],
+    [api('api.kfs.internal', '192.0.2.5'), 'api.address'],
+    [{ machines: [machine(1, { name: 'n_1' })] }, 'machines.0.name'],
+    [{ machines: [machine(1, { address: '10.78.0.11' })] }, 'machines.0.address'],
+    [{ machines: [machine(1, { address: 'n1' })] }, 'machines.0.address'],
+  ];
+  assert.deepEqual(fieldsOf({}), []);
+  for (const [change, field] of wrong) assert.ok(fieldsOf(change).includes(field), JSON.stringify(change));
+});
+
+test('an API name outside the domain of the machines is certified, and the root may vouch for it', () => {
+  const plan = lab({ api: { name: 'k8s.example.org', address: '10.77.0.10' } });
+  assert.ok(init(plan, emptyState(), { parts: ['root'] }).length > 0);
 });
 
 test('a part that needs an earlier one says which', () => {

@@ -27,7 +27,7 @@ export function print({ name, value, unit, peer, goal }: Figure): void {
   process.stdout.write(`${parts.join('; ')}\n`);
 }
 
-const told = (goal: string, met: boolean): string => `goal ${goal}: ${met ? 'ok' : 'OVER'}`;
+export const told = (goal: string, met: boolean): string => `goal ${goal}: ${met ? 'ok' : 'OVER'}`;
 
 const shown = (value: number): string => (Math.abs(value) < 10 ? value.toFixed(2) : value.toFixed(0));
 

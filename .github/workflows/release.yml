@@ -41,23 +41,7 @@ jobs:
       fail-fast: false
       matrix:
         # The same as in content/release.yaml.
-        suite:
-          - bare
-          - api
-          - one-machine
-          - by-hand
-          - models
-          - exercises
-          - three
-          - joining
-          - databases
-          - applications
-          - home-cluster
-          - restored
-          - rolling
-          - bad-days
-          - aged
-          - editions
+        suite: [bare, api, one-machine, aged, last-release, failover, restored, second-edition]
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     permissions:

@@ -12,7 +12,22 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [lab-book, slow, volumes, workers, older-editions]
+        suite:
+          - lab-book
+          - slow
+          - by-hand
+          - models
+          - exercises
+          - volumes
+          - databases
+          - three
+          - joining
+          - workers
+          - applications
+          - home-cluster
+          - rolling
+          - bad-days
+          - older-editions
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     permissions:

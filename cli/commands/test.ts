@@ -27,13 +27,14 @@ export function register(cli: Command): void {
       new Option(
         '--release',
         "run the release suites that the edition in package.json hasn't passed",
-      ).conflicts(['scope', 'full', 'with', 'only']),
+      ).conflicts(['scope', 'full', 'with', 'only', 'continue']),
     )
     .option('--with <suite...>', 'also run these suites')
     .option('--fresh', 'run lab-book from an empty disk, instead of restoring saved chapters')
     .option('--within <minutes>', "fail the suites that haven't ended after this time", whole(1, 100_000))
     .option('--only <text>', 'only the part of this name, or the test files whose path contains this text')
     .option('--keep', 'leave the lab of a suite that runs the book, to look at its machines')
+    .option('--continue <dir>', 'continue in such a lab with the trial that has failed, and record no pass')
     .option('--list', 'list the suites, with the last pass of each long one')
     .addHelpText('after', HELP)
     .action(async (names: string[], flags, command: Command) => {

@@ -1,34 +1,32 @@
 /** Slow: what months and years do to a cluster that was built by the book. */
-import { compileBook } from '../../runner/book/compile.ts';
-import { CHECKOUT } from '../../runner/state.ts';
-import type { BookLab } from '../book/book-lab.ts';
-import { inLab } from '../book/in-lab.ts';
+import { UP } from '../book/book-lab.ts';
 import type { Suite } from '../harness/suite.ts';
+import { type Trials, tryInOrder } from '../living/trials.ts';
 import { startAfterMonth } from './month.ts';
 import { renew } from './renewal.ts';
-import { leaveAlone } from './years.ts';
+import { addSitesAndBackups, passYears } from './years.ts';
 
-/** The first chapter that brings certificates to the machine. */
-const FIRST = 'one-machine/etcd';
-/** Up to there the book is run: by then, everything that has a certificate of `kfs pki` is there. */
-const END = 'one-machine/node';
+/** From the first chapter that brings certificates to the machine, to the last that brings one of `kfs pki`. */
+const CHAPTERS = ['etcd', 'base-services', 'ceph', 'control-plane', 'node'].map(
+  name => `one-machine/${name}`,
+);
+const LAST = 'node-status-approver';
+
+const TRIALS: Trials = {
+  'one machine runs pods': async lab => {
+    await lab.kfs(...UP);
+    await lab.build(LAST);
+  },
+  'renewed certificates reach every running program': lab => renew(lab, CHAPTERS),
+  'a lab that was saved a month ago starts again': lab => startAfterMonth(lab, CHAPTERS),
+  'the cluster gets sites and backups': lab => addSitesAndBackups(lab, LAST),
+  'after three years in which nobody touches it, it serves its sites and takes a backup': passYears,
+};
 
 export const agedSuite: Suite = {
   name: 'aged',
   scope: 'full',
-  minutes: 50,
+  minutes: 55,
   about: 'renewed certificates reach every service, and a cluster works a month later, and three years later',
-  run: inLab('aged', tryAll),
+  run: tryInOrder('aged', () => TRIALS),
 };
-
-async function tryAll(lab: BookLab): Promise<void> {
-  const { chapters } = await compileBook(CHECKOUT);
-  const slugs = chapters.map(({ slug }) => slug);
-  const done = slugs.slice(slugs.indexOf(FIRST), slugs.indexOf(END) + 1);
-  await lab.upTo(END);
-  await lab.each({
-    'renewed certificates reach every running program': () => renew(lab, done),
-    'a lab that was saved a month ago starts again': () => startAfterMonth(lab, done),
-    'a cluster that nobody touches for three years serves its sites and takes a backup': leaveAlone,
-  });
-}

@@ -10,6 +10,7 @@ import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT, type StatePaths, statePaths } from '../../runner/state.ts';
 import { failure, PASSED, runCommand, type SuiteContext } from '../harness/suite.ts';
 import { stepsIn } from './junit.ts';
+import { shortestWay } from './shortest-way.ts';
 import { Tally, until } from './trial.ts';
 
 export const KFS = join(CHECKOUT, 'kfs');
@@ -126,6 +127,12 @@ export class BookLab extends Tally {
     const begun = chapters.findIndex(({ slug }) => slug === after);
     const first = after === undefined ? 'plan-show' : chapters.slice(begun + 1).flatMap(one => one.steps)[0]!;
     await this.run('--from', first, '--to', last);
+  }
+
+  /** The same without lessons, drills, and checkpoints, up to the step `last`. The lab is up, with one machine. */
+  async build(last: string, after?: string): Promise<void> {
+    const ids = shortestWay(await compileBook(CHECKOUT), last, 1);
+    await this.run(...ids.slice(ids.indexOf(after ?? '') + 1), '--no-save');
   }
 
   /** Runs a script as root, over the pinned ssh. */

@@ -49,7 +49,7 @@ export const oneMachineSuite: Suite = {
   ...labBookSuite,
   name: 'one-machine',
   scope: 'full',
-  minutes: 90,
+  minutes: 70,
   about:
     "lab-book on one empty disk, with every check after the reboot and the power cut, Kubernetes' own tests, the CIS benchmark, and the secrets",
   run: inLab('one-machine', async lab => {

@@ -22,3 +22,11 @@ test('what comes after a failure is not run, and an error outside a trial is not
   assert.deepEqual(outcome, { passed: 1, failed: 1, failures: ['b'] });
   await assert.rejects(new Tally(t.signal).count(TRIALS.c), /wrong/);
 });
+
+test('a second attempt continues with the trial that has failed', async t => {
+  const passed: string[] = [];
+  await new Tally(t.signal).count(tally => tally.inOrder(TRIALS, passed));
+  const repaired = { ...TRIALS, a: TRIALS.c, b: TRIALS.a };
+  const outcome = await new Tally(t.signal).count(tally => tally.inOrder(repaired, passed));
+  assert.deepEqual([outcome, passed], [{ passed: 1, failed: 1, failures: ['c'] }, ['a', 'b']]);
+});

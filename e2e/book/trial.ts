@@ -49,9 +49,13 @@ export class Tally {
     this.add(wrong.length === 0 ? PASSED : failure(title));
   }
 
-  /** For trials that build on each other. */
-  async inOrder(trials: TrialsOf<this>): Promise<void> {
-    for (const [title, trial] of Object.entries(trials)) await this.holds(title, trial);
+  /** For trials that build on each other. It skips the titles in `passed`, and adds those that pass. */
+  async inOrder(trials: TrialsOf<this>, passed: string[] = []): Promise<void> {
+    for (const [title, trial] of Object.entries(trials)) {
+      if (passed.includes(title)) continue;
+      await this.holds(title, trial);
+      passed.push(title);
+    }
   }
 
   /** Also goes on after a failure. */

@@ -34,7 +34,7 @@ test('--only leaves out every suite without such a test, and is a mistake if tha
 
 test('the name of a part leads to its suite', () => {
   assert.throws(() => chosen(['types']), { next: 'run kfs test lint --only types' });
-  assert.deepEqual(chosen(['editions', 'older-editions'], { only: 'second-edition' }), ['editions']);
+  assert.deepEqual(chosen(['slow', 'older-editions'], { only: 'third-edition' }), ['older-editions']);
 });
 
 test('every test file belongs to a suite', () => {

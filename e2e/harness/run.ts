@@ -16,14 +16,15 @@ export interface RunOptions {
   full?: boolean;
   fresh?: boolean;
   keep?: boolean;
+  continue?: string;
   /** Minutes. */
   within?: number;
   only?: string;
 }
 
 /** A short suite changes no file of the checkout, unless it runs for a release. */
-const isNoted = (suite: Suite, { only, release = false }: RunOptions): boolean =>
-  only === undefined && (release || isLong(suite));
+const isNoted = (suite: Suite, { only, release = false, continue: kept }: RunOptions): boolean =>
+  only === undefined && kept === undefined && (release || isLong(suite));
 
 export async function runSuites(
   suites: Suite[],
@@ -72,7 +73,7 @@ async function runHere(
   if (refusal) return { name: suite.name, durationMs: 0, ...failure(`didn't run: ${refusal}`) };
   const context = { output: outputFolder(suite.name), signal, filter, full, fresh: fresh || full, keep };
   const tested = isNoted(suite, options) && underTest();
-  const result = await runSuite(suite, context, deadline);
+  const result = await runSuite(suite, { ...context, continue: options.continue }, deadline);
   if (tested && !signal.aborted) console.log(noteResult(result, tested));
   return result;
 }

@@ -49,6 +49,8 @@ export interface SuiteContext {
   fresh?: boolean;
   /** The lab in which the book has run stays, for a person to look at. */
   keep?: boolean;
+  /** The state directory of such a lab, in which the suite continues with the trial that has failed. */
+  continue?: string;
 }
 
 export const NOTHING: Outcome = { passed: 0, failed: 0 };

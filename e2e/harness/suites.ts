@@ -16,11 +16,12 @@ import { workersSuite } from '../book/workers.ts';
 import { byHandSuite } from '../by-hand/suite.ts';
 import { applicationsSuite } from '../living/applications.ts';
 import { badDaysSuite } from '../living/bad-days.ts';
+import { failoverSuite } from '../living/failover.ts';
 import { homeClusterSuite } from '../living/home-cluster.ts';
 import { restoredSuite } from '../living/restored.ts';
 import { rollingSuite } from '../living/rolling.ts';
 import { mistakesSuite } from '../mistakes/suite.ts';
-import { editionsSuite, olderEditionsSuite } from '../upgraded/suite.ts';
+import { lastReleaseSuite, olderEditionsSuite, secondEditionSuite } from '../upgraded/suite.ts';
 import { databasesSuite, volumesSuite } from '../volumes/suites.ts';
 import { browserSuite } from './browser.ts';
 import { FILES } from './files.ts';
@@ -165,6 +166,8 @@ export const SUITES: Suite[] = [
   rollingSuite,
   applicationsSuite,
   homeClusterSuite,
-  editionsSuite,
+  failoverSuite,
+  lastReleaseSuite,
+  secondEditionSuite,
   olderEditionsSuite,
 ];

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { lostCommits, parseCommits, pausesOf } from './acknowledged.ts';
+import { longestPause, lostCommits, parseCommits, pausesOf } from './acknowledged.ts';
 
 const START = 1_800_000_000;
 const id = (digit: number) => String(digit).repeat(36);
@@ -13,4 +13,5 @@ test('a missing commit is lost, unless it was made while the restored backup was
   assert.deepEqual(lostCommits(commits, [id(1)]), commits.slice(1));
   assert.deepEqual(lost(30), [commits[1]]);
   assert.deepEqual(pausesOf(commits), ['08:00:01 39 s']);
+  assert.equal(longestPause(commits), 39);
 });

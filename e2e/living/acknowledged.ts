@@ -32,3 +32,7 @@ export const pausesOf = (commits: Commit[]): string[] =>
       ? [`${new Date(from * 1000).toISOString().slice(11, 19)} ${Math.round(time - from)} s`]
       : [];
   });
+
+/** In seconds. The oldest commit comes first. */
+export const longestPause = (commits: Commit[]): number =>
+  Math.max(0, ...commits.slice(1).map(({ time }, index) => time - commits[index]!.time));

@@ -8,7 +8,8 @@ import { replaceAllKeys, replaceLoginKey } from './theft.ts';
 import { type TestCluster, type Trials, tryInOrder } from './trials.ts';
 
 const TRIALS: Trials = {
-  'one machine takes a backup': takeBackup,
+  'one machine runs the examples': cluster => cluster.begin(),
+  'it takes a backup': takeBackup,
   'a pod finds no node, and an empty volume of 4 TiB neither holds up a backup nor leaves anything behind':
     largeClaim,
   "a volume that can't be read is marked in the repository": unreadableVolume,

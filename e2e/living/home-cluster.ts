@@ -1,26 +1,21 @@
 /** Slow: what people run at home, all on one cluster, which is upgraded and restored. With --full, it grows to three machines. */
 import { join } from 'node:path';
-import { METRICS_DEFAULTS } from '../../cluster/features/metrics.ts';
 import { discardRehearsal } from '../../cluster/in-lab/rehearsal.ts';
 import { setInPlan } from '../../cluster/plan/edit.ts';
-import { compileBook } from '../../runner/book/compile.ts';
-import { CHECKOUT } from '../../runner/state.ts';
-import { BookLab, UP } from '../book/book-lab.ts';
+import { BookLab } from '../book/book-lab.ts';
 import { unexplained } from '../book/explained.ts';
-import { shortestWay } from '../book/shortest-way.ts';
 import { lacking, type Verdict } from '../book/trial.ts';
 import { CERTUTIL, CHROMIUM } from '../harness/packages.ts';
 import type { Suite } from '../harness/suite.ts';
 import { startWriter, verifyCommits } from './commits.ts';
 import { FEEDS, GITOPS } from './gitops.ts';
 import { loginsHold, memoryFits, outlivesPowerCut, pagesShowData } from './metrics.ts';
+import { planOptionalChapters } from './optional.ts';
 import { browserVerifies, credentialsStayHidden, failedRenewalAlertsOnce } from './public-certificates.ts';
 import { secondPerson } from './second-person.ts';
 import { type TestCluster, type Trials, tryInOrder } from './trials.ts';
-import { UNDO } from './undo.ts';
-import { FORMER } from './upgrades.ts';
-
-const SITES = ['hello', 'news'].map(name => ({ name, namespace: name }));
+import { UNDO, UNDO_TRIALS } from './undo.ts';
+import { buildFormerAlone } from './upgrades.ts';
 
 /** A line of a restore's report, about a workload that isn't back although its claims were saved. */
 const NOT_BACK = /^(?!claim )\w+ +\S+ +NO (?!.*needs the claim).*/gm;
@@ -38,7 +33,8 @@ const commitsKept = (cluster: TestCluster) => verifyCommits(cluster, FEEDS);
 const isWell = (cluster: TestCluster) => cluster.whenWell('health');
 
 const DEPLOYED: Trials = {
-  'one machine runs the former version of Kubernetes': build,
+  'one machine runs the former version of Kubernetes': cluster =>
+    buildFormerAlone(cluster, 'proof-shop-open', '--memory=6144', '--data=24'),
   'the cluster gets applications, an operator, a public domain, backups, alerts, and metrics': prepare,
   'a push deploys Miniflux with a database of CloudNativePG, and a second run changes nothing': deploy,
   "Chromium opens it with Pebble's certificate, and shows its graph and its logs": GITOPS.opensInChromium,
@@ -51,14 +47,8 @@ const DEPLOYED: Trials = {
     GITOPS.leavesTheBookAlone,
     GITOPS.removalKeepsData,
   ),
-  'a deleted namespace comes back from the trash and from a backup, and a database rolls back': proving(
-    UNDO.deploy,
-    UNDO.fromTrash,
-    UNDO.rollBack,
-    UNDO.fromBackup,
-    UNDO.remove,
-  ),
-  'so does one that Flux manages, and Flux goes on deploying': proving(UNDO.withFlux, commitsKept),
+  ...UNDO_TRIALS,
+  'a namespace that Flux manages comes back, and Flux goes on deploying': proving(UNDO.withFlux, commitsKept),
 };
 
 /** The other chapters' own proofs, with everything else running beside them. */
@@ -97,7 +87,7 @@ const MAINTAINED: Trials = {
 export const homeClusterSuite: Suite = {
   name: 'home-cluster',
   scope: 'full',
-  minutes: 150,
+  minutes: 130,
   about:
     'a push deploys Miniflux with a database, a public certificate, and graphs, and an upgrade loses no commit',
   needs: [CHROMIUM, CERTUTIL],
@@ -108,21 +98,8 @@ export const homeClusterSuite: Suite = {
   })),
 };
 
-async function build(cluster: TestCluster): Promise<void> {
-  const ids = shortestWay(await compileBook(CHECKOUT), 'proof-shop-open', 1);
-  await cluster.kfs(...UP, '--memory=6144', '--data=24');
-  setInPlan(cluster.paths.plan, ['versions'], { kubernetes: FORMER.kubernetes });
-  await cluster.run(...ids);
-  await cluster.fill();
-}
-
 async function prepare(cluster: TestCluster): Promise<string[]> {
-  const { plan } = cluster.paths;
-  await cluster.kfs('lab', 'applications');
-  setInPlan(plan, ['applications', 'sites'], SITES);
-  setInPlan(plan, ['operators'], ['cloudnative-pg']);
-  setInPlan(plan, ['metrics'], METRICS_DEFAULTS);
-  for (const server of ['acme', 'backups', 'alerts', 'gitops']) await cluster.kfs('lab', server);
+  await planOptionalChapters(cluster);
   for (const [from, to] of [
     ['apps-cluster', 'apps-news-store'],
     ['operators-images', 'operators-status'],

@@ -1,4 +1,4 @@
-/** Slow: a backup becomes a cluster, first in a rehearsal, and then for real. */
+/** Slow: a machine is upgraded, and its backup becomes a cluster, first in a rehearsal, and then for real. */
 import { copyFileSync, globSync, mkdtempDisposableSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,6 +9,7 @@ import { UP } from '../book/book-lab.ts';
 import { lacking } from '../book/trial.ts';
 import type { Suite } from '../harness/suite.ts';
 import { type TestCluster, type Trials, tryInOrder } from './trials.ts';
+import { buildFormerAlone, upgradeAlone, upgradeOsAlone } from './upgrades.ts';
 
 /** Only the example with a block device made by hand is missing. */
 const REPORT = [
@@ -21,7 +22,11 @@ const REPORT = [
 ];
 
 const TRIALS: Trials = {
-  'one machine takes a backup': takeBackup,
+  'one machine runs the former version of Kubernetes': cluster =>
+    buildFormerAlone(cluster, 'storage-ledger-moves'),
+  'it upgrades Kubernetes, and loses nothing': upgradeAlone,
+  'it boots a new root, and loses nothing': upgradeOsAlone,
+  'it takes a backup': takeBackup,
   'a rehearsal brings claims and workloads back, and writes nothing to the backups': rehearse,
   'an empty workstation restores everything onto three blank machines': restoreEverything,
   "two members of etcd lose their data, and the restore loses nothing but other people's access": restoreEtcd,
@@ -30,15 +35,15 @@ const TRIALS: Trials = {
 export const restoredSuite: Suite = {
   name: 'restored',
   scope: 'full',
-  minutes: 105,
-  about: 'a backup becomes a cluster in a rehearsal and on three blank machines, and etcd is restored',
+  minutes: 80,
+  about:
+    'one machine upgrades, its backup becomes a cluster in a rehearsal and on three blank machines, and etcd is restored',
   run: tryInOrder('restored', () => TRIALS),
 };
 
 export const repositoryOf = (paths: StatePaths): string => labRepository(paths, loadPlan(paths.plan))!;
 
 export async function takeBackup(cluster: TestCluster): Promise<string[]> {
-  await cluster.begin();
   await cluster.kfs('lab', 'backups');
   await cluster.kfs('lab', 'alerts');
   await cluster.steps('run', '--from', 'backup-cluster', '--to', 'backup-unsaved', '--prove');

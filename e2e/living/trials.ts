@@ -1,6 +1,9 @@
 /** What the long suites of this directory share: a cluster with a reader's data, and trials that build on each other. */
 
 import { join } from 'node:path';
+import { z } from 'zod';
+import { readJson } from '../../base/json-file.ts';
+import { replaceFile } from '../../base/replace-file.ts';
 import { setInPlan } from '../../cluster/plan/edit.ts';
 import { NONE, undecidedIn } from '../../cluster/plan/safeguards.ts';
 import { BookLab, type Ended, succeeded } from '../book/book-lab.ts';
@@ -12,6 +15,8 @@ import { differences, lookAt, putIn } from '../upgraded/mine.ts';
 
 /** Longer than a kubelet's longest pause before it starts a container again. */
 export const PATIENCE_MS = 8 * 60_000;
+
+const progressSchema = z.object({ passed: z.array(z.string()), before: z.record(z.string(), z.string()) });
 
 export class TestCluster extends BookLab {
   #records = 0;
@@ -46,6 +51,20 @@ export class TestCluster extends BookLab {
     await joinWithRunner(this, names);
   }
 
+  /** Up to the first one that fails. With `--continue`, without those that have passed in this lab. */
+  async tryAll(trials: TrialsOf<this>): Promise<void> {
+    const file = join(this.state, 'trials.json');
+    const earlier = readJson(file, progressSchema, 'run the suite without --continue');
+    if (this.context.continue && !earlier) throw new Error(`no suite has left its lab in ${this.state}`);
+    const passed = earlier?.passed ?? [];
+    this.#before = earlier?.before ?? {};
+    try {
+      await this.inOrder(trials, passed);
+    } finally {
+      replaceFile(file, JSON.stringify({ passed, before: this.#before }));
+    }
+  }
+
   /** What is wrong, once this command succeeds and nothing has changed, or the time is over. */
   whenWell(...words: string[]): Promise<string[]> {
     // Otherwise, the suite's own volumes would make the cluster unhealthy.
@@ -68,12 +87,15 @@ export class TestCluster extends BookLab {
 
 export type Trials = TrialsOf<TestCluster>;
 
-/** Up to the first one that fails. */
 export const tryInOrder = (name: string, trials: (context: SuiteContext) => Trials): Suite['run'] =>
-  inLab(name, async lab => {
-    const cluster = new TestCluster(lab.state, lab.context);
-    lab.add(await cluster.count(() => cluster.inOrder(trials(lab.context))));
-  });
+  inLab(
+    name,
+    async lab => {
+      const cluster = new TestCluster(lab.state, lab.context);
+      lab.add(await cluster.count(() => cluster.tryAll(trials(lab.context))));
+    },
+    { continues: true },
+  );
 
 /** For `node FILE STATE PROOF…`, in a lab that is there already. */
 export async function proveByHand(proofs: TrialsOf<BookLab>): Promise<void> {

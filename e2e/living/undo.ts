@@ -3,6 +3,7 @@
  * CloudNativePG, and `withFlux` needs GitOps. By hand: `node e2e/living/undo.ts STATE PROOF…`, in the order of `UNDO`.
  */
 import type { BookLab } from '../book/book-lab.ts';
+import type { TrialsOf } from '../book/trial.ts';
 import { proveByHand } from './trials.ts';
 
 /** `100M` is no whole number of MiB, so the volume is larger than the request. */
@@ -197,5 +198,13 @@ discard_retained`,
 );
 
 export const UNDO = { deploy, fromTrash, rollBack, fromBackup, remove, withFlux };
+
+export const UNDO_TRIALS: TrialsOf<BookLab> = {
+  'an application gets two volumes, a Secret, and a database, which fails over': deploy,
+  'its deleted namespace comes back from the trash, although the first attempt is killed': fromTrash,
+  'its database rolls back': rollBack,
+  'its namespace comes back from a backup': fromBackup,
+  'its PVCs come back from the trash': remove,
+};
 
 if (import.meta.main) await proveByHand(UNDO);

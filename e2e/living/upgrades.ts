@@ -1,4 +1,4 @@
-/** The trials of the suite `rolling` that upgrade: three machines with ledgers, built with the former versions. */
+/** The trials that upgrade a cluster with the former versions: three machines with ledgers, or one machine alone. */
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { setInPlan } from '../../cluster/plan/edit.ts';
 import { VERSIONS } from '../../cluster/plan/versions.ts';
@@ -12,7 +12,7 @@ import { EXAMPLE, startWriter, verifyCommits } from './commits.ts';
 import type { TestCluster } from './trials.ts';
 
 const MACHINES = ['n1', 'n2', 'n3'];
-export const FORMER = Object.fromEntries(loadFormer().map(({ name, version }) => [name, version]));
+const FORMER = Object.fromEntries(loadFormer().map(({ name, version }) => [name, version]));
 
 export async function buildFormer(cluster: TestCluster): Promise<string[]> {
   const ids = shortestWay(await compileBook(CHECKOUT), 'drill-pauses', MACHINES.length);
@@ -23,6 +23,32 @@ export async function buildFormer(cluster: TestCluster): Promise<string[]> {
   await cluster.kfs('run', ...ids, '--destroy', ...MACHINES);
   await cluster.fill();
   return running(cluster, FORMER);
+}
+
+/** Up to the step `last`, with the former Kubernetes. */
+export async function buildFormerAlone(
+  cluster: TestCluster,
+  last: string,
+  ...labOptions: string[]
+): Promise<string[]> {
+  const { kubernetes } = FORMER;
+  await cluster.kfs(...UP, ...labOptions);
+  setInPlan(cluster.paths.plan, ['versions'], { kubernetes });
+  await cluster.build(last);
+  await cluster.fill();
+  return running(cluster, { ...VERSIONS, kubernetes: kubernetes! });
+}
+
+export async function upgradeAlone(cluster: TestCluster): Promise<string[]> {
+  setInPlan(cluster.paths.plan, ['versions'], {});
+  await cluster.steps('upgrade');
+  return [...(await running(cluster, VERSIONS)), ...(await cluster.whenWell('health'))];
+}
+
+/** The new root must unlock the OSD by itself. */
+export async function upgradeOsAlone(cluster: TestCluster): Promise<string[]> {
+  await cluster.steps('upgrade', '--os');
+  return [...lacking(await rootsOf(cluster), /^root-b$/), ...(await cluster.whenWell('health'))];
 }
 
 /** From here on, each trial also asks for the database's commits. */
@@ -98,7 +124,9 @@ export async function failTrials(cluster: TestCluster): Promise<string[]> {
 }
 
 async function rootsOf(cluster: TestCluster): Promise<string> {
-  const roots = await Promise.all(MACHINES.map(name => cluster.root('findmnt -no PARTLABEL /', name)));
+  const roots = await Promise.all(
+    cluster.plan.machines.map(({ name }) => cluster.root('findmnt -no PARTLABEL /', name)),
+  );
   return roots.join(' ');
 }
 
@@ -111,7 +139,7 @@ const UNITS = {
 /** Asks the running processes, not the files. */
 async function running(cluster: TestCluster, versions: Record<string, string>): Promise<string[]> {
   const wrong: string[] = [];
-  for (const machine of MACHINES)
+  for (const { name: machine } of cluster.plan.machines)
     for (const [component, units] of Object.entries(UNITS))
       for (const unit of units) {
         const said = await cluster.root(`/proc/$(systemctl show -P MainPID ${unit})/exe --version`, machine);

@@ -9,10 +9,9 @@ export interface Edition {
   name: string;
   /** In full, because git fetches no abbreviated one. */
   commit: string;
-  minutes: number;
   /** The size of the system disks, in GiB. Default: 32. */
   disk?: string;
-  /** With `--full`, it builds three machines. Otherwise it builds one. */
+  /** It builds three machines instead of one. */
   several?: true;
   /** For an edition whose own programs can't be built anymore: changes its book, so that it works with today's. */
   adapt?(folder: string): void;
@@ -24,24 +23,21 @@ export const EDITIONS: Edition[] = [
   {
     name: 'edition-1.1.0',
     commit: '24fa0b4f4fae6460813dd5f5942e8180ddc62082',
-    minutes: 40,
     several: true,
   },
   // Its backups, alerts, and routes borrowed the certificates of other components.
-  { name: 'edition-1.0.0', commit: '83e76ba011648fff55e9805dc563b36e4c1c0184', minutes: 40 },
-  { name: 'third-edition', commit: '8afd7c4b1c2d045fd012f43d2f02d2f63148c140', minutes: 40 },
+  { name: 'edition-1.0.0', commit: '83e76ba011648fff55e9805dc563b36e4c1c0184' },
+  { name: 'third-edition', commit: '8afd7c4b1c2d045fd012f43d2f02d2f63148c140' },
   // On several machines, it shortened the timeouts of Ceph and Kubernetes, and mounted a volume with a script.
   {
     name: 'second-edition',
     commit: 'caddd5e2eccbfc827ef86135ed6a414ffdcf361b',
-    minutes: 45,
     several: true,
   },
   // It made no partitions for the monitor and a second system, and on a disk of this size today's installer doesn't either.
   {
     name: 'first-edition',
     commit: 'f44f03d01b7737197b1e286ff8a54b4aee172d64',
-    minutes: 45,
     disk: '20',
     adapt: adaptFirstEdition,
   },

@@ -19,7 +19,7 @@ export async function formerSteps(checkout: string): Promise<Pick<Manifest, 'ste
       const { meta } = parsed.fences.find(({ place }) => place.line === step.place.line)!;
       const flags = parseMeta(meta).attributes.map(({ name }) => name);
       const marks = flags
-        .filter(name => ['drill', 'lesson', 'example'].includes(name))
+        .filter(name => ['drill', 'lesson', 'example', 'asked'].includes(name))
         .map(name => [name, true]);
       const when = flags.flatMap(name => ({ several: name, dhcp: 'network.devices' })[name] ?? []);
       return flags.includes('migrates')

@@ -23,7 +23,7 @@ const chapters = [
 ];
 const steps = chapters.flatMap(chapter => chapter.steps);
 const get = (id: string): Step => steps.find(one => one.id === id)!;
-const ids = (needs: Need[]): string[] => needs.map(({ ways }) => ways.map(one => one.id).join('|'));
+const ids = (needs: readonly Need[]): string[] => needs.map(({ ways }) => ways.map(one => one.id).join('|'));
 
 test('states and gates above are implied, of alternatives one', () => {
   assert.deepEqual(ids(directNeeds(steps, get('key'))), ['disk', 'build|download']);

@@ -24,38 +24,53 @@ export function stepById(manifest: Pick<Manifest, 'steps'>, id: string): Step {
 }
 
 export const findStep = (manifest: Pick<Manifest, 'steps'>, id: string): Step | undefined =>
-  indexOf(manifest).get(id);
+  indexOf(manifest.steps).byId.get(id);
 
-/** Made once for a manifest, which is never changed after it was compiled. */
-const indexes = new WeakMap<Pick<Manifest, 'steps'>, Map<string, Step>>();
-function indexOf(manifest: Pick<Manifest, 'steps'>): Map<string, Step> {
-  let index = indexes.get(manifest);
-  if (!index) {
-    index = new Map(manifest.steps.map(step => [step.id, step]));
-    indexes.set(manifest, index);
-  }
-  return index;
+interface Index {
+  byId: Map<string, Step>;
+  byChapter: Map<string, Step[]>;
+  byGroup: Map<string | undefined, Step[]>;
+  needs: Map<Step, readonly Need[]>;
+}
+
+/** Made once for a book's steps, which never change after they were compiled. */
+const indexes = new WeakMap<readonly Step[], Index>();
+function indexOf(steps: readonly Step[]): Index {
+  if (!indexes.has(steps))
+    indexes.set(steps, {
+      // While lint looks at a book, two steps may have one id. The first counts.
+      byId: new Map(steps.toReversed().map(step => [step.id, step])),
+      byChapter: Map.groupBy(steps, ({ chapter }) => chapter),
+      byGroup: Map.groupBy(steps, ({ either }) => either),
+      needs: new Map(),
+    });
+  return indexes.get(steps)!;
 }
 
 /** What `needs` names, then the states and gates above in the chapter; none twice, and no alternative needs another. */
-export function directNeeds(steps: readonly Step[], step: Step): Need[] {
+export function directNeeds(steps: readonly Step[], step: Step): readonly Need[] {
+  const index = indexOf(steps);
+  if (!index.needs.has(step)) index.needs.set(step, findNeeds(index, step));
+  return index.needs.get(step)!;
+}
+
+function findNeeds({ byId, byChapter, byGroup }: Index, step: Step): Need[] {
   // The fault may have made any step drift, and the way out must stay open.
   if (step.exercise?.role === 'solution') return [];
-  const named = step.needs.flatMap(id => steps.find(other => other.id === id) ?? []);
+  const named = step.needs.flatMap(id => byId.get(id) ?? []);
   const seen = new Set<Step>([step]);
   const groups = new Set(step.either === undefined ? [] : [step.either]);
-  return [...named, ...above(steps, step)].flatMap(needed => {
+  return [...named, ...above(byChapter.get(step.chapter) ?? [], step)].flatMap(needed => {
     const group = needed.either;
     if (seen.has(needed) || (group !== undefined && groups.has(group))) return [];
     seen.add(needed);
     if (group !== undefined) groups.add(group);
-    const ways = group === undefined ? [needed] : steps.filter(other => other.either === group);
+    const ways = group === undefined ? [needed] : byGroup.get(group)!;
     return [{ step: needed, explicit: named.includes(needed), ways }];
   });
 }
 
-function above(steps: readonly Step[], step: Step): Step[] {
-  const same = steps.filter(other => other.chapter === step.chapter);
+function above(same: Step[], step: Step): Step[] {
   return (
     same
       .slice(0, same.indexOf(step))
@@ -86,8 +101,12 @@ export function cellNeeds(
   subjectsOf: (step: Step) => string[],
 ): CellNeed[] {
   return directNeeds(steps, step)
-    .map(need => ({ ...need, ways: need.ways.map(way => cellsOf(way, subject, subjectsOf(way))) }))
-    .map(need => ({ ...need, ways: need.ways.filter(({ subjects }) => subjects.length > 0) }))
+    .map(need => ({
+      ...need,
+      ways: need.ways
+        .map(way => cellsOf(way, subject, subjectsOf(way)))
+        .filter(({ subjects }) => subjects.length > 0),
+    }))
     .filter(({ ways }) => ways.length > 0);
 }
 

@@ -35,6 +35,8 @@ const text = (pattern: RegExp) => z.string().meta({ pattern: pattern.source });
 
 /** Kubernetes reads YAML by the rules of version 1.1, where `no` is false, `1e3` a number and `2026-12-18` a day. */
 const isTextInYaml = (text: string): boolean =>
+  // The usual name, such as `n1` or `rack-a`, needs no parser, which is slow for hundreds of machines.
+  /^[a-z]+[\d-][a-z\d-]*$/.test(text) ||
   (['1.1', '1.2'] as const).every(version => {
     const value: unknown = parse(text, { version });
     return typeof value === 'string' || Number.isNaN(value); // `e5`: a text to Kubernetes, half a number to this parser

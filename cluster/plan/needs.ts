@@ -62,6 +62,8 @@ export function shortagesOf(plan: Plan, paths: StatePaths): Finding[] {
 
 function seenMemory(paths: StatePaths): Map<string, number | undefined> {
   using journal = readJournal(paths);
-  const seen = [...journal.events()].flatMap(({ event }) => (event.type === 'machine.seen' ? [event] : []));
+  const seen = [...journal.events(0, 'machine.seen')].flatMap(({ event }) =>
+    event.type === 'machine.seen' ? [event] : [],
+  );
   return new Map(seen.map(({ machine, memory }) => [machine, memory]));
 }

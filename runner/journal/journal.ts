@@ -27,8 +27,8 @@ export interface Recorded {
 }
 
 export interface JournalView extends Disposable {
-  /** In the order in which they were appended; those after `since`. */
-  events(since?: number): Iterable<Recorded>;
+  /** In the order in which they were appended; those after `since`, and only of this `type`. */
+  events(since?: number, type?: JournalEvent['type']): Iterable<Recorded>;
   /** What `keepText` kept. */
   text(digest: string): unknown;
   close(): void;
@@ -108,14 +108,16 @@ function writer(db: DatabaseSync, file: string, close: () => void): Journal {
 
 /** Reading is the same for the owner and for those who only look. */
 export function view(db: DatabaseSync, file: string, close: () => void): JournalView {
-  const after = db.prepare('SELECT seq, body FROM events WHERE seq > ? ORDER BY seq');
+  const after = db.prepare(
+    'SELECT seq, body FROM events WHERE seq > ? AND type = coalesce(?, type) ORDER BY seq',
+  );
   const textOf = db.prepare('SELECT body FROM texts WHERE digest = ?');
   return {
-    events: (since = 0) =>
+    events: (since = 0, type) =>
       guarded(file, () =>
-        (after.all(since) as { seq: number; body: string }[]).map(row => ({
-          seq: row.seq,
-          event: JSON.parse(row.body) as JournalEvent,
+        Array.from(after.iterate(since, type ?? null), ({ seq, body }) => ({
+          seq: seq as number,
+          event: JSON.parse(body as string) as JournalEvent,
         })),
       ),
     text(digest) {

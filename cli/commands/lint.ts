@@ -44,10 +44,12 @@ export function register(cli: Command): void {
 async function lint({ book, paths, json, isRunbook }: Globals): Promise<void> {
   const { lintBook } = await import('../../runner/book/lint.ts');
   const known = { ids: KNOWN_STEPS, file: join(CHECKOUT, 'cluster/known-steps.ts') };
+  const isOurs = resolve(book) === CHECKOUT;
   const result = await lintBook(book, {
     variables: isRunbook ? runbookVariables(loadRunbookPlan(paths.plan)) : VARIABLES,
     fields: isRunbook ? [] : Object.keys(CLUSTER_RULES.fields),
-    known: resolve(book) === CHECKOUT ? known : undefined,
+    known: isOurs ? known : undefined,
+    cache: join(CHECKOUT, 'node_modules', '.cache', 'kfs-linted', isOurs ? 'ours' : 'other'),
   });
   const findings = result.findings.map(finding => withPathFromHere(finding, book));
   if (findings.length > 0) process.exitCode = EXIT.failed;

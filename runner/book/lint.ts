@@ -46,8 +46,10 @@ export interface LintOptions {
   variables: readonly KnownVariable[];
   /** The fields that `when` may name. */
   fields?: string[];
-  /** Only for the book that belongs to this runner. It also has to keep our own conventions, and has a cache. */
+  /** Only for the book that belongs to this runner. It also has to keep our own conventions. */
   known?: KnownSteps | undefined;
+  /** The file that lists the texts that have passed the linters. It must not come with the book. */
+  cache?: string;
   /** Program to use for shellcheck. */
   shellcheck?: string;
 }
@@ -85,11 +87,10 @@ export async function lintBook(dir: string, options: LintOptions): Promise<LintR
     links(await readSite(dir, book, glossary)),
     terms(glossary),
   ];
-  const { shellcheck = 'shellcheck' } = options;
+  const { shellcheck = 'shellcheck', cache } = options;
   const lint = (texts: readonly StepText[]) =>
     Promise.all([shellPrograms(texts, shellcheck), pythonPrograms(texts)]);
-  const cache = join(dir, 'node_modules', '.cache', 'kfs-lint');
-  const linted = await (isOurs
+  const linted = await (cache
     ? unlessPassed(cache, ['bash', shellcheck, 'pyflakes3'], texts, lint)
     : lint(texts));
   return {

@@ -6,7 +6,7 @@ import { deserialize, serialize } from 'node:v8';
 import { replaceFile } from '../../base/replace-file.ts';
 import type { Manifest } from './manifest.ts';
 
-function digestOf(folder: string, patterns: string[]): string {
+export function digestOf(folder: string, patterns: string[]): string {
   const digest = createHash('sha256');
   for (const file of globSync(patterns, { cwd: folder }).sort())
     digest.update(`\0${file}\0`).update(readFileSync(join(folder, file)));
@@ -16,7 +16,7 @@ function digestOf(folder: string, patterns: string[]): string {
 const CHECKOUT = join(import.meta.dirname, '..', '..');
 
 /** Read once, because a running process keeps the compiler that it has loaded. */
-export const COMPILER = digestOf(CHECKOUT, ['package.json', '{base,runner/book}/**/!(*.test).ts']);
+const COMPILER = digestOf(CHECKOUT, ['package.json', '{base,runner/book}/**/!(*.test).ts']);
 
 /**
  * Only the checkout's own book has a cache: one that came with another book could hold steps that no page shows. A cache

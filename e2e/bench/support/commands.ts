@@ -74,7 +74,7 @@ export const WITHOUT_CLUSTER: { inputs: Input[]; rows: Row[] }[] = [
       {
         words: 'lint',
         note: 'the first time',
-        without: { checkout: 'node_modules/.cache/kfs-lint' },
+        without: { checkout: 'node_modules/.cache/kfs-linted' },
         once: true,
       },
       { words: 'lint', goal: TWO_SECONDS },

@@ -2,9 +2,12 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { replaceFile } from '../../../base/replace-file.ts';
-import { COMPILER } from '../manifest-cache.ts';
+import { digestOf } from '../manifest-cache.ts';
 import type { Linted } from './linter.ts';
 import type { StepText } from './rule.ts';
+
+/** The code that decides what the linters see, and which of their findings count. */
+const CALLERS = ['../../../package.json', '../shell/*.ts', '{linter,passed,*-programs}.ts'];
 
 /**
  * Gives `lint` only the texts that `file` doesn't list for these versions of the `programs`. Only a run without findings
@@ -18,7 +21,8 @@ export async function unlessPassed(
 ): Promise<Linted[]> {
   const { execa } = await import('execa');
   const asked = await Promise.all(programs.map(name => execa(name, ['--version'], { reject: false })));
-  const linters = createHash('sha256').update(COMPILER + asked.map(({ stdout }) => stdout).join('\0'));
+  const versions = [digestOf(import.meta.dirname, CALLERS), ...asked.map(({ stdout }) => stdout)];
+  const linters = createHash('sha256').update(versions.join('\0'));
   const keys = texts.map(({ text }) => linters.copy().update(`\0${text}`).digest('hex'));
   let passed = new Set<string>();
   try {

@@ -91,3 +91,15 @@ test('shellcheck: programs inside a step, at their place in the page', async () 
     cases.map(([, expected]) => expected),
   );
 });
+
+test('shellcheck: a book that several processes share has all its findings, each at its line', async () => {
+  const sources = Array.from({ length: 102 }, (_, at) =>
+    fence(`show="s${at}" on="all"`, at < 100 ? 'true' : 'unused=1'),
+  );
+  const all = texts(...sources);
+  const { findings } = await shellPrograms(all);
+  assert.deepEqual(
+    sortFindings(findings).map(({ place }) => place),
+    all.slice(100).map(text => text.at(0)),
+  );
+});

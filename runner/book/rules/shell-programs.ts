@@ -1,8 +1,9 @@
 /**
  * Rules `shell-syntax` and `shellcheck`: what the shell itself and shellcheck say of each text, and of the shell
- * programs inside it. Each linter is started once.
+ * programs inside it.
  */
 
+import { availableParallelism } from 'node:os';
 import { installLine } from '../../../base/host-packages.ts';
 import type { Finding } from '../finding.ts';
 import { type Linted, programsInside, runOn, type Source } from './linter.ts';
@@ -26,8 +27,15 @@ export async function shellPrograms(texts: readonly StepText[], shellcheck = 'sh
     ...programsInside(text, 'bash'),
     ...programsInside(text, 'sh'),
   ]);
-  const checked = await runShellcheck(sources, shellcheck);
-  return { ...checked, findings: [...syntax.map(one => one.finding), ...checked.findings] };
+  const checked = await Promise.all(sharesOf(sources).map(share => runShellcheck(share, shellcheck)));
+  const findings = [...syntax.map(one => one.finding), ...checked.flatMap(one => one.findings)];
+  return { ...checked.find(({ notice }) => notice), findings };
+}
+
+/** shellcheck uses one processor. Each further one costs memory, and pays only for a hundred texts. */
+function sharesOf(sources: Source[]): Source[][] {
+  const shares = Math.min(availableParallelism(), 8, Math.ceil(sources.length / 100));
+  return [...Map.groupBy(sources, (_, index) => index % shares).values()];
 }
 
 const wholeText = (text: StepText): Source => ({
@@ -81,7 +89,6 @@ interface Comment {
 }
 
 async function runShellcheck(sources: readonly Source[], program: string): Promise<Linted> {
-  if (sources.length === 0) return { findings: [] };
   const result = await runOn(sources, program, ['--severity=warning', '--format=json1', '--norc']);
   if (result.code === 'ENOENT') return { findings: [], notice: SHELLCHECK_MISSING };
   if (!result.stdout.trim().startsWith('{'))

@@ -15,9 +15,15 @@ import { KfsError } from './errors.ts';
 
 /**
  * A symbolic link stays, and its target is replaced. Other hard links keep the former contents. Without `mode`, an
- * existing file keeps its own. Missing directories are created, and are private if the file is.
+ * existing file keeps its own. Missing directories are created, and are private if the file is. Without `isFlushed`,
+ * a power failure may empty the file, which is only right for one that a command can write again.
  */
-export function replaceFile(file: string, contents: string | Buffer, mode?: number): void {
+export function replaceFile(
+  file: string,
+  contents: string | Buffer,
+  mode?: number,
+  { isFlushed = true } = {},
+): void {
   const found = statSync(file, { throwIfNoEntry: false });
   // As root, the rename would replace /dev/null itself.
   if (found && !found.isFile() && !found.isDirectory())
@@ -33,8 +39,8 @@ export function replaceFile(file: string, contents: string | Buffer, mode?: numb
       throw Object.assign(error as Error, { path: file });
     }
   };
-  writeFileAtomic.sync(file, '', { mode, tmpfileCreated: fill });
-  flush(dirname(realpathSync(file)));
+  writeFileAtomic.sync(file, '', { mode, fsync: isFlushed, tmpfileCreated: fill });
+  if (isFlushed) flush(dirname(realpathSync(file)));
 }
 
 /** Writes a file, or the entries of a directory, to the disk. A rename lasts only once its directory is flushed. */

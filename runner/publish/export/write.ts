@@ -37,7 +37,7 @@ export function writeScripts(
     for (const [host, script] of isWanted ? scripts : []) {
       const file = join(out, folder, `${host}.sh`);
       refuseForeign(file);
-      replaceFile(file, script, 0o755 & ~process.umask());
+      replaceFile(file, script, 0o755 & ~process.umask(), { isFlushed: false });
       result.files.push(file);
     }
   }

@@ -36,9 +36,9 @@ test('the book has each step, page, and chapter that a suite names', () => {
   );
 });
 
-/** The calls of `BookLab` and `TestCluster` that take a command line, up to their first parenthesis. */
+/** The calls of `BookLab` and `TestCluster` that take a command line. */
 const CALL =
-  /(?:\.(?:kfs|steps|attempt|attemptSteps|json|problems|shown|succeeds|whenWell|(run|runBook))\(|passes\(cluster,)([^()]*)/g;
+  /(?:\.(?:kfs|steps|attempt|attemptSteps|json|problems|shown|succeeds|whenWell|(run|runBook))\(|passes\(cluster,)((?:[^()]|\((?:[^()]|\([^()]*\))*\))*)/g;
 const IN_SCRIPT = /(?:^|\(`|[;(] ?)(?: *|fails |timeout \S+ )(?:kfs|undo) ([^\n`;|)>]*)/gm;
 
 /** What is wrong with the commands and options among these words. */
@@ -61,9 +61,12 @@ function mistakesIn(cli: Command, words: string[]): string[] {
 test('kfs has each command and option that a suite uses', async () => {
   const cli = await createCli();
   const calls = found(CALL).map(({ file, match: [, runs, list] }) => {
-    const words = [...list!.replace('...UP', "'lab', 'up'").matchAll(/['`]([^'`]*)['`]/g)].map(
-      one => one[1]!,
-    );
+    const words = [
+      ...list!
+        .replace('...UP', "'lab', 'up'")
+        .replace(/\bjoin\(.*\)/, '')
+        .matchAll(/['`]([^'`]*)['`]/g),
+    ].map(one => one[1]!);
     return { file, words: runs ? ['run', ...words] : words };
   });
   const scripts = found(IN_SCRIPT).map(({ file, match }) => ({ file, words: match[1]!.split(' ') }));

@@ -19,6 +19,10 @@ const LOGS = {
   '/var/log': 'find /var/log -type f ! -name "*.journal" -exec cat {} +',
 };
 
+/** The exception in SECURITY.md: `ceph-volume` logs the login for a disk's key, and passes it to LVM. */
+const isKnown = (secret: string, place: string): boolean =>
+  secret.endsWith('/lockbox.keyring') && ['/var/log', 'command lines on the machine'].includes(place);
+
 export const watchMachine = (paths: StatePaths): ArgvWatch => watchArguments(paths.sshConfig, MACHINE);
 
 /** Each place that is looked through is a test. `more` are files that the run has written elsewhere. */
@@ -49,7 +53,10 @@ export async function searchSecrets(lab: BookLab, watch: ArgvWatch, more: string
     `\nlooking for the secrets of ${new Set(secrets.map(({ name }) => name)).size} files and Secrets`,
   );
   for (const [name, path] of Object.entries(places)) {
-    const finds = async () => (await search(path)).map(({ secret, file }) => `${secret}, in ${file}`);
+    const finds = async () =>
+      (await search(path))
+        .filter(({ secret }) => !isKnown(secret, name))
+        .map(({ secret, file }) => `${secret}, in ${file}`);
     await lab.holds(`no secret is in ${name}`, finds).catch(goOn);
   }
   // A search that finds nothing proves something only if it finds what is there.

@@ -10,7 +10,7 @@ import { BookLab, type Ended, succeeded } from '../book/book-lab.ts';
 import { inLab } from '../book/in-lab.ts';
 import { addMachines, joinWithRunner } from '../book/power-on.ts';
 import { soon, type TrialsOf } from '../book/trial.ts';
-import type { Suite, SuiteContext } from '../harness/suite.ts';
+import { failure, type Suite, type SuiteContext } from '../harness/suite.ts';
 import { differences, lookAt, putIn } from '../upgraded/mine.ts';
 
 /** Longer than a kubelet's longest pause before it starts a container again. */
@@ -55,7 +55,7 @@ export class TestCluster extends BookLab {
   async tryAll(trials: TrialsOf<this>): Promise<void> {
     const file = join(this.state, 'trials.json');
     const earlier = readJson(file, progressSchema, 'run the suite without --continue');
-    if (this.context.continue && !earlier) throw new Error(`no suite has left its lab in ${this.state}`);
+    if (this.context.continue && !earlier) this.add(failure(`no suite has left its lab in ${this.state}`));
     const passed = earlier?.passed ?? [];
     this.#before = earlier?.before ?? {};
     try {

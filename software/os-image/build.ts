@@ -1,7 +1,7 @@
 /**
  * The operating-system image: one for all machines, made in the builder by the scripts beside this file.
  * Yields a folder with os.raw.zst, its digest and size, kernel, initrd, ignition-validate, the list of packages,
- * boot.json for the lab, and the digests of all these.
+ * boot.json for the lab, the two empty sticks, and the digests of all these.
  */
 import { createWriteStream, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
@@ -89,7 +89,9 @@ export const hasImage = (forLab: boolean): boolean =>
 export const imageFolder = (): string =>
   cacheFolder(
     'os-image',
-    digestOf(...sources('packages.', 'loaders.', 'root.sh', 'disk.sh', 'bios.sh', 'files/', 'dracut/')),
+    digestOf(
+      ...sources('packages.', 'loaders.', 'root.sh', 'disk.sh', 'bios.sh', 'stick.sh', 'files/', 'dracut/'),
+    ),
   );
 
 const packagesFolder = (): string => cacheFolder('os-packages', digestOf(...sources('packages.')));
@@ -141,18 +143,32 @@ export async function makeImage(
   signal?: AbortSignal,
 ): Promise<void> {
   const tell = (done: number, text: string) => report({ phase: 'image', done, total: 100, text });
+  const loaders = await ensureLoaders(report, signal);
   const binds = [
     { from: packages, to: '/packages' },
-    { from: await ensureLoaders(report, signal), to: '/loaders' },
+    { from: loaders, to: '/loaders' },
   ];
   const work = { builder, draft, binds, env: {}, signal };
   tell(70, 'our files and the initial RAM disk');
   await script('root.sh', 'making the root of the image', work);
   tell(88, 'making and compressing the disk');
   await script('disk.sh', 'making the disk of the image', work);
+  await makeEmptySticks(draft, builder, loaders, signal);
   await writeFile(join(draft, 'boot.json'), `${JSON.stringify(BOOT)}\n`);
   await listDigests(draft);
   tell(100, 'the image is ready');
+}
+
+/** They come with the image, so that a lab with a published image needs no builder for its stick. */
+export async function makeEmptySticks(
+  draft: string,
+  builder: Builder,
+  loaders: string,
+  signal?: AbortSignal,
+): Promise<void> {
+  const work = { builder, draft, binds: [{ from: loaders, to: '/loaders' }], env: {}, signal };
+  for (const purpose of ['install', 'report'])
+    await script('stick.sh', `making the ${purpose} stick`, { ...work, args: [purpose] });
 }
 
 interface Work {
@@ -161,16 +177,17 @@ interface Work {
   draft: string;
   binds: { from: string; to: string }[];
   env: Record<string, string>;
+  args?: string[];
   signal?: AbortSignal;
 }
 
 /** Runs one of the scripts beside this file in the builder; its output is kept in /out. */
 async function script(name: string, what: string, work: Work, onLine = (_line: string) => {}): Promise<void> {
-  const { builder, draft, binds, env, signal } = work;
+  const { builder, draft, binds, env, args = [], signal } = work;
   await mkdir(draft, { recursive: true });
   const log = createWriteStream(join(draft, name.replace('.sh', '.log')));
   try {
-    await builder.run(['bash', `/src/${name}`], {
+    await builder.run(['bash', `/src/${name}`, ...args], {
       binds: [{ from: FOLDER, to: '/src' }, { from: draft, to: '/out' }, ...binds],
       cwd: '/out',
       env: { SOURCE_DATE_EPOCH, ...env },

@@ -15,7 +15,7 @@ const PLACED = [
   'packages.date',
 ];
 /** What stays on the workstation. */
-const KEPT = ['ignition-validate', 'boot.json'];
+const KEPT = ['ignition-validate', 'boot.json', 'install-stick.img.zst', 'report-stick.img.zst'];
 
 const ALL = [...PLACED, ...KEPT];
 

@@ -10,7 +10,7 @@ import { sumsOf } from '../sums.ts';
 import { ensureImage, ensureImagePackages, makeImage } from './build.ts';
 
 const skip = process.env.KFS_FULL ? false : 'takes minutes: kfs test --full';
-const FILES = ['os.raw.zst', 'os.raw.size', 'vmlinuz', 'initrd', 'packages.txt'];
+const FILES = ['install-stick.img.zst', 'os.raw.zst', 'os.raw.size', 'vmlinuz', 'initrd', 'packages.txt'];
 
 test('the same packages give the same image, bit for bit, in another folder and at another time', {
   skip,

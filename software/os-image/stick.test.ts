@@ -7,6 +7,7 @@ import { before, describe, test } from 'node:test';
 import { tempFolder } from '../../base/testing/temp-folder.ts';
 import { ensureBuilder } from '../builder/builder.ts';
 import { namespacesDenied } from '../builder/namespaces.ts';
+import { makeEmptySticks } from './build.ts';
 import { ensureLoaders } from './loaders.ts';
 import { hasInstalled, makeStick, verifyStick } from './stick.ts';
 
@@ -25,6 +26,7 @@ describe('a stick', { skip: denied?.why ?? false, timeout: 900_000 }, () => {
     writeFileSync(at('os.raw.size'), '4096\n');
     writeFileSync(at('n1.ign'), '{"a": "host key"}\n');
     for (const name of ['vmlinuz', 'initrd']) writeFileSync(at(name), name);
+    await makeEmptySticks(folder, await ensureBuilder(), await ensureLoaders());
     await makeStick({ image: folder, machines, out: at('stick.img') });
   });
 

@@ -1,15 +1,17 @@
 /** The stick: what installs the image on the machines of the plan, as one file to write to any USB stick. */
 import { createHash } from 'node:crypto';
-import { existsSync, statSync } from 'node:fs';
-import { chmod, copyFile, mkdir, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { basename, dirname, join, resolve } from 'node:path';
+import { createReadStream, createWriteStream, existsSync, statSync } from 'node:fs';
+import { copyFile, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { createZstdDecompress } from 'node:zlib';
+import { execa } from 'execa';
 import { KfsError } from '../../base/errors.ts';
-import { ensureBuilder } from '../builder/builder.ts';
 import { needSpace, type Report } from '../builder/cache.ts';
+import { run } from '../builder/process.ts';
+import { borrowTools } from '../builder/tools.ts';
 import { imageDigest } from './digests.ts';
 import { type Job, jobLines } from './job.ts';
-import { ensureLoaders } from './loaders.ts';
 
 export interface StickMachine extends Job {
   mac: string;
@@ -29,6 +31,14 @@ export interface StickOptions {
 
 /** Names of a machine's files on the stick: FAT knows no colons. */
 const stickName = (mac: string): string => mac.toLowerCase().replaceAll(':', '-');
+
+/** mcopy's option for the stick's file system, which begins behind GRUB's partition. */
+const onStick = (stick: string): string[] => ['-i', `${stick}@@2M`];
+
+const OF_IMAGE = {
+  report: ['vmlinuz', 'initrd'],
+  install: ['vmlinuz', 'initrd', 'os.raw.zst', 'os.raw.zst.sha256', 'os.raw.size'],
+};
 
 export const makeStick = (options: StickOptions): Promise<void> => make('install', options);
 
@@ -55,55 +65,59 @@ async function make(purpose: 'install' | 'report', options: StickOptions): Promi
     'the stick',
     'free some space there, or choose another place with --out FILE',
   );
-  const builder = await ensureBuilder(report, signal);
-  const configs = await mkdtemp(join(tmpdir(), 'kfs-stick-'));
+  await borrowTools(['mcopy'], report, signal);
   const draft = `${out}.making`;
+  const [stick, configs] = [join(draft, 'stick.img'), join(draft, 'machines')];
   try {
-    await mkdir(draft, { recursive: true, mode: 0o700 });
+    await rm(draft, { recursive: true, force: true });
+    await mkdir(configs, { recursive: true, mode: 0o700 });
+    const now = Math.floor(Date.now() / 1000);
+    await writeFile(join(draft, 'made'), `${now}\n`);
     for (const machine of machines) {
       const { mac, config } = machine;
-      const made = `made ${Math.floor(Date.now() / 1000)}\n`;
-      await writeFile(join(configs, `${stickName(mac)}.job`), `${jobLines(machine)}${made}`);
+      await writeFile(join(configs, `${stickName(mac)}.job`), `${jobLines(machine)}made ${now}\n`);
       await copyFile(config, join(configs, `${stickName(mac)}.ign`));
     }
     tell(10, `for ${machines.map(({ name }) => name).join(', ') || 'any machine'}`);
-    const binds = [
-      { from: import.meta.dirname, to: '/src' },
-      { from: image, to: '/image' },
-      { from: configs, to: '/machines' },
-      { from: draft, to: '/out' },
-      { from: await ensureLoaders(report, signal), to: '/loaders' },
-    ];
-    await builder.run(['bash', '/src/stick.sh', purpose], {
-      binds,
-      cwd: '/out',
+    await pipeline(
+      createReadStream(join(image, `${purpose}-stick.img.zst`)),
+      createZstdDecompress({ chunkSize: 2 ** 20 }),
+      createWriteStream(stick, { mode: 0o600 }),
+    );
+    const files = [...OF_IMAGE[purpose].map(name => join(image, name)), join(draft, 'made')];
+    if (purpose === 'install') files.push(configs);
+    await run(['mcopy', '-s', '-Q', ...onStick(stick), ...files, '::/'], {
       what: 'making the stick',
       signal,
     });
-    await chmod(join(draft, 'stick.img'), 0o600);
-    await rename(join(draft, 'stick.img'), out);
+    await rename(stick, out);
     tell(100, out);
   } finally {
-    await rm(configs, { recursive: true, force: true });
     await rm(draft, { recursive: true, force: true });
   }
 }
 
-/** The function resolves with the digest of a file on the stick. A missing file counts as empty. */
-async function readerOf(stick: string): Promise<(file: string, filter?: string) => Promise<string>> {
-  const builder = await ensureBuilder();
-  const binds = [{ from: dirname(resolve(stick)), to: '/stick' }];
-  return async (file, filter = 'cat') => {
-    const script = `mcopy -n -i "/stick/$1@@2M" "::/$2" - 2>/dev/null | ${filter} | sha256sum`;
-    const command = ['sh', '-c', script, 'sh', basename(stick), file];
-    return (await builder.run(command, { binds, what: `reading ${stick}` })).output.slice(0, 64);
+/** Reads the stick's files. A missing one counts as empty. */
+async function readerOf(stick: string) {
+  await borrowTools(['mcopy']);
+  const words = (file: string) => ['-n', ...onStick(stick), `::/${file}`, '-'];
+  const options = { reject: false, stripFinalNewline: false };
+  return {
+    text: async (file: string) => (await execa('mcopy', words(file), options)).stdout,
+    async digest(file: string) {
+      const hash = createHash('sha256');
+      const child = execa('mcopy', words(file), { ...options, buffer: false, stderr: 'ignore' });
+      for await (const bytes of child.stdout) hash.update(bytes);
+      await child;
+      return hash.digest('hex');
+    },
   };
 }
 
 /** The installer leaves this mark as its last act. */
 export async function hasInstalled(stick: string, mac: string): Promise<boolean> {
   const read = await readerOf(stick);
-  return (await read(`machines/${stickName(mac)}.done`)) !== NOTHING;
+  return (await read.text(`machines/${stickName(mac)}.done`)) !== '';
 }
 
 /** What is wrong with a stick; empty when it holds the image and a config (or the mark of a done installation) for each machine. */
@@ -111,23 +125,16 @@ export async function verifyStick(stick: string, image: string, machines: StickM
   if (!existsSync(stick)) return ["the file doesn't exist"];
   const read = await readerOf(stick);
   const wrong: string[] = [];
-  if ((await read('os.raw.zst')) !== (await imageDigest(image)))
+  if ((await read.digest('os.raw.zst')) !== (await imageDigest(image)))
     wrong.push('its image differs from the one that you built');
   for (const machine of machines) {
     const { name, mac, config } = machine;
-    const own = createHash('sha256')
-      .update(await readFile(config))
-      .digest('hex');
-    const done = await read(`machines/${stickName(mac)}.done`);
-    if ((await read(`machines/${stickName(mac)}.ign`)) !== own && done === NOTHING)
-      wrong.push(`no config of ${name}`);
-    else if (done === NOTHING) {
-      const job = await read(`machines/${stickName(mac)}.job`, "sed '/^made /d'");
-      if (job !== createHash('sha256').update(jobLines(machine)).digest('hex'))
-        wrong.push(`the plan for ${name} has changed`);
-    }
+    const own = (ending: string) => read.text(`machines/${stickName(mac)}.${ending}`);
+    const wanted = await readFile(config, 'utf8');
+    if ((await own('done')) !== '') continue;
+    if ((await own('ign')) !== wanted) wrong.push(`no config of ${name}`);
+    else if ((await own('job')).replace(/^made .*\n/m, '') !== jobLines(machine))
+      wrong.push(`the plan for ${name} has changed`);
   }
   return wrong;
 }
-
-const NOTHING = createHash('sha256').digest('hex');

@@ -12,6 +12,8 @@ const FILES = [
   'packages.date',
   'ignition-validate',
   'boot.json',
+  'install-stick.img.zst',
+  'report-stick.img.zst',
 ];
 
 /** Without the list of their digests. */

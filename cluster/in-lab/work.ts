@@ -19,13 +19,14 @@ import { assertNotReal, validPlanAt } from '../state/machines.ts';
 import { trustRestartedPebble } from './acme.ts';
 import type { Stage } from './meter.ts';
 import type { LabOutcome, LabTry, LabWork } from './preparer.ts';
+import { sideBySide } from './side-by-side.ts';
 import { switchOnInstalled } from './switch-on.ts';
 
 const STAGES: Stage[] = [
   { phase: 'host', what: 'checking this computer', expected: 2 },
   { phase: 'builder', what: 'the builder, a small Debian that builds the other parts', expected: 60 },
-  { phase: 'kernel', what: "the kernel of the lab's machines", expected: 240 },
-  { phase: 'image', what: "the machines' operating system", expected: 180 },
+  { phase: 'kernel', what: "the kernel of the lab's machines", expected: 330 },
+  { phase: 'image', what: "the machines' operating system", expected: 30 },
   { phase: 'network', what: 'the network and the machine', expected: 5 },
 ];
 
@@ -93,9 +94,12 @@ async function makeParts(backend: Backend, { begin, report, signal }: LabTry): P
   begin('builder');
   if (publishers().length === 0) await ensureBuilder(report, signal);
   begin('kernel');
-  await engineOf(backend, [], report, signal);
-  begin('image');
-  await ensureImage({ report, signal, forLab: true });
+  // Making the image keeps only one processor busy, so it runs beside the kernel's build.
+  await sideBySide(
+    signal => engineOf(backend, [], report, signal),
+    (signal, report) => ensureImage({ report, signal, forLab: true }),
+    { signal, report, between: () => begin('image') },
+  );
 }
 
 async function bringUp(lab: Lab, plan: string, paths: StatePaths, { report, signal }: LabTry): Promise<void> {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { createCli } from '../../../cli/create-cli.ts';
-import { entriesOf } from '../../../cli/reference.ts';
-import { lab, planText, unreachableState } from '../../../cluster/testing/plan.ts';
-import { NOT_MEASURED, WITH_CLUSTER, WITHOUT_CLUSTER } from './commands.ts';
-import { runningLab } from './running-lab.ts';
+import { lab, planText, unreachableState } from '../../cluster/testing/plan.ts';
+import { NOT_MEASURED, WITH_CLUSTER, WITHOUT_CLUSTER } from '../../e2e/bench/support/commands.ts';
+import { runningLab } from '../../e2e/bench/support/running-lab.ts';
+import { createCli } from '../create-cli.ts';
+import { entriesOf } from '../reference.ts';
 
 const isBelow = (words: string, name: string): boolean => `${words} `.startsWith(`${name} `);
 

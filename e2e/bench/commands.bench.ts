@@ -34,19 +34,29 @@ function verdict({ goal }: Row, cost: Cost, small: Cost | undefined): string | u
   return times === undefined ? undefined : told(`≤ ${goal.smalls} × small`, times <= goal.smalls);
 }
 
+/** The rows that `--only` asks for with this input, and those that prepare them. */
+function rowsFor({ name }: Input, rows: Row[]): Row[] {
+  const wanted = rows.filter(row => isWanted(`${nameOf(row)}: ${name}`));
+  const last = rows.findLastIndex(row => wanted.includes(row));
+  return rows.filter((row, at) => wanted.includes(row) || (row.prepares && at < last));
+}
+
 async function measureGroup(inputs: Input[], rows: Row[]): Promise<void> {
   using folder = scratch();
   const sizes = [];
   for (const [at, input] of inputs.entries()) {
+    const its = rowsFor(input, rows);
+    if (its.length === 0) continue;
     const ours = await prepare(CHECKOUT, input, join(folder.path, `ours-${at}`));
     const other =
       OPTIONS.against && (await prepare(OPTIONS.against, input, join(folder.path, `other-${at}`)));
-    sizes.push({ name: input.name, ours, other });
+    sizes.push({ name: input.name, its, ours, other });
   }
   for (const row of rows) {
-    console.log(nameOf(row));
+    const asked = sizes.filter(({ its }) => its.includes(row));
+    if (asked.length > 0) console.log(nameOf(row));
     let small: Cost | undefined;
-    for (const { name, ours, other } of sizes) {
+    for (const { name, ours, other } of asked) {
       const parts: (string | undefined)[] = [];
       try {
         const cost = await ours(row);
@@ -68,10 +78,5 @@ async function measureGroup(inputs: Input[], rows: Row[]): Promise<void> {
 await ensurePackages([GNU_TIME], console.log);
 const node = await nodeStart();
 console.log(`Processor time and peak memory. Node's start takes ${costText(node)}.`);
-for (const { inputs, rows } of WITHOUT_CLUSTER) {
-  const wanted = rows.filter(row => inputs.some(({ name }) => isWanted(`${nameOf(row)}: ${name}`)));
-  const last = rows.findLastIndex(row => wanted.includes(row));
-  const needed = rows.filter((row, at) => wanted.includes(row) || (row.prepares && at < last));
-  if (needed.length > 0) await measureGroup(inputs, needed);
-}
+for (const { inputs, rows } of WITHOUT_CLUSTER) await measureGroup(inputs, rows);
 printLoad();

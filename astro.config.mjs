@@ -1,84 +1,74 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { satteri } from '@astrojs/markdown-satteri';
 import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
-import { readBenchmark } from './cluster/observe/cis/controls.ts';
-import { planJsonSchema } from './cluster/plan/schema.ts';
+import { DeferredPages } from './components/build/deferred-pages.ts';
 import { exerciseOrder } from './components/build/exercise-order.ts';
 import { firstHardening } from './components/build/hardening.ts';
 import { baseLinks, bookSteps, stepsPlugin } from './components/build/integration.ts';
-import { readRecord } from './components/build/record.ts';
+import { resident } from './components/build/resident.ts';
 import { searchIndex } from './components/build/search-index.ts';
 import { printRoute } from './components/print/route.ts';
+import { fixedData, textData } from './components/site/book-data.ts';
 import { bookImports } from './components/site/book-imports.ts';
-import { bookModule } from './components/site/book-module.ts';
+import { bookModule, waysModule } from './components/site/book-module.ts';
 import { clusterPages } from './components/site/cluster-pages.ts';
-import { commandsFor } from './components/site/commands.ts';
-import { coverOf } from './components/site/cover.ts';
 import { defaultFiles } from './components/site/default-files.ts';
-import { glossaryOf } from './components/site/glossary.ts';
 import { inlineCode } from './components/site/inline-code.ts';
-import { loopbackPorts } from './components/site/loopback.ts';
 import { notFoundPage } from './components/site/not-found.ts';
-import { openedPorts } from './components/site/opened-ports.ts';
-import { shownOutline } from './components/site/outline.ts';
-import { fieldsOf } from './components/site/plan-fields.ts';
 import { normalBase, siteSettings } from './components/site/settings.ts';
 import { sidebarOf } from './components/site/sidebar.ts';
 import { startPage } from './components/site/start-page.ts';
 import { tables } from './components/site/tables.ts';
 import { termsPlugin } from './components/site/terms.ts';
-import { readTimes } from './components/site/times.ts';
-import { troublesIn } from './components/site/troubles.ts';
-import { placeOf, writtenFiles } from './components/site/written-files.ts';
 import { readBook } from './runner/book/compile.ts';
 import { rolesOf } from './runner/book/hosts.ts';
-import { repositoryOf } from './runner/book/repository.ts';
-import { requirementsOf } from './runner/publish/release/requirements.ts';
 
 const site = siteSettings();
-const read = await readBook(site.book);
-const outline = { ...shownOutline(read), ...(site.address && { site: site.address }) };
+const memory = new Map();
+const read = await readBook(site.book, memory);
 const isCluster = read.outline.settings.cluster;
-const glossary = glossaryOf(site);
-const shown = {
-  outline,
-  digest: read.manifest.digest,
-  cover: coverOf(read.manifest, readRecord(site.book)),
-  routes: (read.manifest.routes ?? []).map(({ steps: _steps, ...route }) => route),
-  troubles: troublesIn(read.manifest),
-  glossary,
-  files: writtenFiles(read.manifest),
-  ports: openedPorts(read.manifest),
-  loopback: loopbackPorts(read.chapters.map(({ parsed }) => parsed.source)),
-  times: readTimes(site.book, read.manifest),
-  requirements: requirementsOf(site.book),
-  benchmark: readBenchmark(site.book),
-  repository: repositoryOf(site.repository) ?? read.outline.repository,
-  sources: Object.fromEntries(read.chapters.map(({ page }) => [page.slug, page.file])),
-  downloads: site.downloads,
-  commands: await commandsFor(
-    read.chapters.map(({ parsed }) => parsed.source),
-    site.root,
-  ),
-  planFields: fieldsOf(planJsonSchema()),
-  steps: Object.fromEntries(
-    read.manifest.steps.map(step => [step.id, placeOf(step, read.manifest.chapters).href]),
-  ),
-};
+const shown = { ...fixedData(site), ...textData(site, read) };
+const { outline, glossary } = shown;
+const book = bookModule(shown);
 const hasPage = name => existsSync(join(site.docs, name));
-const ways = {
-  pages: outline.parts
-    .flatMap(part => part.chapters)
-    .flatMap(({ pages, ...chapter }) =>
-      [chapter, ...pages]
-        .filter(({ written }) => written)
-        .map(({ slug, title }) => ({ slug, title, chapter: chapter.slug, number: chapter.number })),
-    ),
-  routes: shown.routes.map(({ name, title, pages, ending }) => ({ name, title, pages, ending })),
-  chooser: hasPage('outline.mdx') ? 'outline/' : '',
-};
+
+/** All that this configuration takes from the pages' text. */
+const configOf = ({ manifest }, { outline, routes }) => ({
+  hardening: firstHardening(manifest.steps),
+  ways: {
+    pages: outline.parts
+      .flatMap(part => part.chapters)
+      .flatMap(({ pages, ...chapter }) =>
+        [chapter, ...pages]
+          .filter(({ written }) => written)
+          .map(({ slug, title }) => ({ slug, title, chapter: chapter.slug, number: chapter.number })),
+      ),
+    routes: routes.map(({ name, title, pages, ending }) => ({ name, title, pages, ending })),
+    chooser: hasPage('outline.mdx') ? 'outline/' : '',
+  },
+});
+const { hardening, ways } = configOf(read, shown);
+
+function take(edited) {
+  const data = textData(site, edited);
+  const fits = isDeepStrictEqual(configOf(edited, data), { hardening, ways });
+  if (fits) book.update(data);
+  return fits;
+}
+
+const processor = satteri({
+  mdastPlugins: [
+    stepsPlugin({ book: site.book, hardening, roles: rolesOf(read.outline.settings) }),
+    exerciseOrder,
+    termsPlugin(glossary),
+    baseLinks(site.base),
+  ],
+  hastPlugins: [inlineCode, tables],
+});
+const deferred = site.assets && new DeferredPages(site.book, read);
 const address = outline.site && new URL(outline.site);
 const override = name => `./components/overrides/${name}.astro`;
 
@@ -91,21 +81,7 @@ export default defineConfig({
   site: address && normalBase(address.pathname) === site.base ? address.origin : undefined,
   base: site.base,
   trailingSlash: 'always',
-  markdown: {
-    processor: satteri({
-      mdastPlugins: [
-        stepsPlugin({
-          book: site.book,
-          hardening: firstHardening(read.manifest.steps),
-          roles: rolesOf(read.outline.settings),
-        }),
-        exerciseOrder,
-        termsPlugin(glossary),
-        baseLinks(site.base),
-      ],
-      hastPlugins: [inlineCode, tables],
-    }),
-  },
+  markdown: { processor: deferred ? deferred.wrap(processor) : processor },
   integrations: [
     bookSteps({ book: site.book }),
     ...(hasPage('index.mdx') || hasPage('index.md') ? [] : [startPage()]),
@@ -144,11 +120,12 @@ export default defineConfig({
       ),
     }),
     searchIndex(glossary),
+    ...(deferred ? [resident({ site, book: read, memory, deferred, glossary, take })] : []),
   ],
   vite: {
     // As a constant, it keeps the cluster's code out of other books' scripts.
     define: { 'import.meta.env.KFS_CLUSTER': JSON.stringify(isCluster) },
-    plugins: [bookModule(shown), bookModule({ ways }, 'virtual:ways'), bookImports(site)],
+    plugins: [book.plugin, waysModule(ways), bookImports(site)],
     build: {
       rolldownOptions: {
         onLog(level, log, handler) {

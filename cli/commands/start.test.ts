@@ -44,6 +44,7 @@ test(
 
 test('the second start builds nothing, and has another token', LIMIT, async t => {
   const before = await start(t);
+  assert.equal((await fetchRaw(before.port, '/pagefind/pagefind.js')).status, 200, 'the site is whole');
   await before.end();
   const builds = () =>
     readdirSync(join(state, 'site')).map(

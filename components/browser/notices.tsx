@@ -1,6 +1,6 @@
 /** What concerns every page: a changed book, a broken plan, a restarted runner, and the lab that is being prepared. */
 import { signal } from '@preact/signals';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { duration } from '../../base/duration.ts';
 import type { LabPreparation } from '../../cluster/services/messages.ts';
 import { ask, store } from './runner.ts';
@@ -15,7 +15,14 @@ addEventListener('storage', () => {
   newestToken.value = storedToken();
 });
 
-/** A reload is left to the reader, who may be in the middle of something. */
+/** An author's page shows an edit by itself, but no step changes under the pointer, and nothing that is typed gets lost. */
+function showsEdit(state: State): boolean {
+  const isBusy = document.querySelector('dialog[open], :is(input, textarea, select):focus') !== null;
+  const path = decodeURI(location.pathname).replace(/\/?$/, '/');
+  return state.site?.edited?.includes(path) === true && !isPageOld(state) && !isBusy;
+}
+
+/** Any other reload is left to the reader, who may be in the middle of something. */
 function noticeOf(state: State, token: string): [label: string, words: string, reload?: boolean] | undefined {
   const { link, site, planProblem } = state;
   const [runner, book] = ['The runner has restarted', 'The book has changed'];
@@ -39,8 +46,12 @@ function noticeOf(state: State, token: string): [label: string, words: string, r
 }
 
 export function Notices({ token }: { token: string }) {
-  const { lab, link } = store.value;
-  const [label, words = '', reload] = noticeOf(store.value, token) ?? [];
+  const { lab, link, site } = store.value;
+  const reloads = useMemo(() => showsEdit(store.value), [site]);
+  useLayoutEffect(() => {
+    if (reloads) location.reload();
+  }, [site]);
+  const [label, words = '', reload] = (!reloads && noticeOf(store.value, token)) || [];
   useAnnounced(words);
   useAnnounced(import.meta.env.KFS_CLUSTER && lab ? labWords(lab) : '');
   return (

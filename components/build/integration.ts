@@ -3,6 +3,8 @@
  * written beside the pages, so that runner and page speak of the same steps.
  */
 import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { formatError } from '../../base/errors.ts';
 import { compileBook } from '../../runner/book/compile.ts';
@@ -21,7 +23,7 @@ export function bookSteps({ book }: { book: string }): AstroIntegration {
         manifest = await compileBook(book).catch(asBuildError);
       },
       'astro:build:done': async ({ dir }) => {
-        if (manifest) await writeFile(new URL('manifest.json', dir), `${JSON.stringify(manifest)}\n`);
+        if (manifest) await writeManifest(fileURLToPath(dir), manifest);
       },
       'astro:server:setup': ({ server }) => {
         server.middlewares.use('/manifest.json', (_request, response) => {
@@ -37,6 +39,9 @@ export function bookSteps({ book }: { book: string }): AstroIntegration {
     },
   };
 }
+
+export const writeManifest = (site: string, manifest: Manifest): Promise<void> =>
+  writeFile(join(site, 'manifest.json'), `${JSON.stringify(manifest)}\n`);
 
 /** Astro prints the message only: it has all of it. */
 function asBuildError(error: unknown): never {

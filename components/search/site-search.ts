@@ -6,6 +6,9 @@ import { loadTroubles } from './load-troubles.ts';
 
 const AT_ONCE = 8;
 const TYPING_MS = 150;
+/** After an update, a runner builds the index last, and responds when it's there. */
+const PATIENCE_MS = 500;
+const WAITING = 'The search index isn’t ready yet. The results will appear here when it is.';
 const NO_TROUBLES = 'The list of error messages didn’t load, so these results lack it. Type to try again.';
 const BASE = import.meta.env.BASE_URL.replace(/\/*$/, '/');
 
@@ -70,8 +73,13 @@ class SiteSearch extends HTMLElement {
     await new Promise(done => setTimeout(done, TYPING_MS));
     if (turn !== this.#turn) return;
     const query = this.#input.value.trim();
+    const slow = setTimeout(
+      () => turn === this.#turn && setText(this.#status, query && WAITING),
+      PATIENCE_MS,
+    );
     try {
-      const [pagefind, troubles] = await Promise.all([this.#load(), loadTroubles(BASE)]);
+      const loading = Promise.all([this.#load(), loadTroubles(BASE)]);
+      const [pagefind, troubles] = await loading.finally(() => clearTimeout(slow));
       const found = await find(pagefind, troubles ?? [], BASE, query);
       if (turn !== this.#turn) return;
       this.#left = [...found.hits];

@@ -13,9 +13,7 @@ export interface CommandEntry {
   notes: string;
 }
 
-/** Empty if no page shows them, because loading every command takes a second. */
-export async function commandsFor(sources: string[], checkout: string): Promise<CommandEntry[]> {
-  if (!sources.some(source => source.includes('<Commands'))) return [];
+export async function readCommands(checkout: string): Promise<CommandEntry[]> {
   const { stdout } = await execa(process.execPath, [join(checkout, 'cli', 'reference.ts')], {
     cwd: checkout,
   });

@@ -19,6 +19,8 @@ export interface SiteSettings {
   cache: string;
   /** The site is built to be printed, and has the page that holds the whole book. */
   print: boolean;
+  /** Only for `kfs start`: where the build puts the scripts and styles before it renders pages on request. */
+  assets?: string;
   downloads: Downloads;
   /** In place of `repository` and `site` in book.yaml. */
   repository?: string;
@@ -44,6 +46,7 @@ export function siteSettings(env: NodeJS.ProcessEnv = process.env): SiteSettings
     out: resolve(root, env.KFS_SITE_OUT ?? 'dist'),
     cache: resolve(root, env.KFS_SITE_CACHE ?? join('node_modules', '.cache', 'kfs-site', 'dev')),
     print: env.KFS_SITE_PRINT === '1',
+    assets: env.KFS_SITE_ASSETS,
     downloads: JSON.parse(env.KFS_SITE_DOWNLOADS ?? '{}') as Downloads,
     repository: env.KFS_SITE_REPOSITORY,
     address: env.KFS_SITE_ADDRESS,

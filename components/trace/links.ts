@@ -5,11 +5,13 @@ import type { StepLinks } from '../browser/trace/card.ts';
 import { RECORDINGS } from './recordings.ts';
 
 const base = import.meta.env.BASE_URL.replace(/\/$/, '');
-const pages = outline.parts.flatMap(part => part.chapters.flatMap(chapter => [chapter, ...chapter.pages]));
 
-export const links: StepLinks = Object.fromEntries(
-  merge(RECORDINGS.apply).events.flatMap(({ step }) => {
-    const page = pages.find(({ slug }) => steps[step]?.startsWith(`${slug}/#`));
-    return page ? [[step, { href: `${base}/${steps[step]}`, title: page.title }]] : [];
-  }),
-);
+export function stepLinks(): StepLinks {
+  const pages = outline.parts.flatMap(part => part.chapters.flatMap(chapter => [chapter, ...chapter.pages]));
+  return Object.fromEntries(
+    merge(RECORDINGS.apply).events.flatMap(({ step }) => {
+      const page = pages.find(({ slug }) => steps[step]?.startsWith(`${slug}/#`));
+      return page ? [[step, { href: `${base}/${steps[step]}`, title: page.title }]] : [];
+    }),
+  );
+}

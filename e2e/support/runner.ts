@@ -45,6 +45,8 @@ export class BookRunner {
       }
       if (machines.length > 0) await runner.#makeMachines(machines);
       await runner.up();
+      // The search index comes last, with the whole site.
+      await (await fetch(`${runner.origin}/pagefind/pagefind.js`)).text();
       return runner;
     } catch (error) {
       await runner.stop();

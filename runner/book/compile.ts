@@ -1,7 +1,7 @@
 /** Reads a book from disk: the thin part around the pure compiler. */
 
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import { KfsError } from '../../base/errors.ts';
@@ -31,35 +31,39 @@ export interface CompiledBook {
   findings: Finding[];
 }
 
+/** The pages as they were last compiled, by their files. Whoever reads a book repeatedly passes the same one each time. */
+export type ChapterMemory = Map<string, { input: string; compiled: CompiledChapter }>;
+
 /** The whole book as data. Throws one `BookError` with every problem. `dir` holds `content/docs`, or is that folder. */
 export const compileBook = (dir: string): Promise<Manifest> =>
-  cachedManifest(dir, async () => {
-    const book = await readBook(dir);
-    if (book.findings.length > 0) throw new BookError(book.findings);
-    return book.manifest;
-  });
+  cachedManifest(dir, async () => (await readValidBook(dir)).manifest);
 
-/** Like `compileBook`, with what was found rather than an error. */
-export async function readBook(dir: string): Promise<CompiledBook> {
+export async function readValidBook(dir: string, memory?: ChapterMemory): Promise<CompiledBook> {
+  const book = await readBook(dir, memory);
+  if (book.findings.length > 0) throw new BookError(book.findings);
+  return book;
+}
+
+/** Like `readValidBook`, with what was found rather than an error. */
+export async function readBook(dir: string, memory: ChapterMemory = new Map()): Promise<CompiledBook> {
   const { docs, outline, root } = await readOutline(dir);
   const prefix = relative(root, docs).split(sep).join('/');
   const name = (path: string): string => (prefix ? `${prefix}/${path}` : path);
-  const compile = async (
-    path: string,
-    info: Parameters<typeof compileChapter>[2],
-  ): Promise<CompiledChapter> =>
-    compileChapter(await readFile(join(docs, path), 'utf8'), name(path), {
-      ...info,
-      roles: rolesOf(outline.settings),
-    });
+  const roles = rolesOf(outline.settings);
+  const compile = (path: string, info: Parameters<typeof compileChapter>[2]): CompiledChapter => {
+    const source = readFileSync(join(docs, path), 'utf8');
+    const input = JSON.stringify([info, roles]) + source;
+    if (memory.get(path)?.input !== input)
+      memory.set(path, { input, compiled: compileChapter(source, name(path), { ...info, roles }) });
+    return memory.get(path)!.compiled;
+  };
   const chapters: CompiledChapter[] = [];
   for (const part of outline.parts)
     for (const chapter of part.chapters)
       for (const { file, slug, title } of [chapter, ...chapter.pages])
-        if (file)
-          chapters.push(await compile(file, { slug, chapter: chapter.slug, ...(title ? { title } : {}) }));
+        if (file) chapters.push(compile(file, { slug, chapter: chapter.slug, ...(title ? { title } : {}) }));
   const pages: CompiledChapter[] = [];
-  for (const path of outline.pages) pages.push(await compile(path, {}));
+  for (const path of outline.pages) pages.push(compile(path, {}));
   const findings = [...outline.findings, ...[...chapters, ...pages].flatMap(chapter => chapter.findings)];
   const manifest = toManifest(outline, chapters);
   return { manifest, outline, chapters, pages, findings: [...findings, ...crossFindings(chapters, pages)] };

@@ -71,6 +71,8 @@ export interface ParsedChapter {
   /** Source without `\r`, by line. */
   lines: string[];
   front: Record<string, unknown>;
+  /** Its blocks of `import` and `export` statements. */
+  modules: string[];
   fences: Fence[];
   headings: Heading[];
   links: Link[];
@@ -99,6 +101,7 @@ export function parseChapter(source: string, file: string): ParsedChapter {
       .replaceAll('\r\n', '\n')
       .split('\n'),
     front: {},
+    modules: [],
     fences: [],
     headings: [],
     links: [],
@@ -133,6 +136,7 @@ function assertShallow(lines: string[]): void {
 
 function walk(node: Node, chapter: ParsedChapter, slugger: Slugger): void {
   if (node.type === 'yaml') readFront(node, chapter);
+  else if (node.type === 'mdxjsEsm') chapter.modules.push(node.value);
   else if (node.type === 'heading') addHeading(node, chapter, slugger);
   else if (node.type === 'table' && chapter.headings.at(-1)?.anchor === TROUBLE_ANCHOR)
     chapter.troubles.push(...rowsOf(node));

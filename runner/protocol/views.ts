@@ -88,6 +88,8 @@ export interface SeriesInfo {
 export interface SiteInfo {
   state: 'broken' | 'building' | 'failed' | 'ready';
   message?: string;
+  /** With `ready`: the paths of the pages whose files were edited. */
+  edited?: string[];
 }
 /** A terminal that the reader opened on a machine. It outlives the page, not the server. */
 export interface ShellInfo {

@@ -43,12 +43,17 @@ export async function buildSite(options: BuildOptions): Promise<void> {
   refuseForeign(out);
   const { compileBook } = await import('../book/compile.ts');
   await compileBook(options.book); // what is wrong with the book is said in its own words, and before Astro starts
-  await mkdir(CACHE, { recursive: true });
-  await using temporary = await mkdtempDisposable(join(CACHE, 'build-'));
+  await using temporary = await buildFolder();
   const aside = temporary.path;
   const site = join(aside, 'site');
-  await withAstroLock(() => runAstro({ ...options, out: site }, join(aside, 'cache')), options.signal);
+  const build = async () => (await startAstro({ ...options, out: site }, join(aside, 'cache'))).ended;
+  await withAstroLock(build, options.signal);
   await placeSite(site, options.files ?? {}, out);
+}
+
+export async function buildFolder() {
+  await mkdir(CACHE, { recursive: true });
+  return mkdtempDisposable(join(CACHE, 'build-'));
 }
 
 /** Astro keeps the list of chapters in the checkout, so two of its commands at once would read each other's. */
@@ -57,10 +62,12 @@ export async function withAstroLock<T>(work: () => Promise<T>, signal?: AbortSig
   return withLock(join(CACHE, 'build.lock'), work, Number.POSITIVE_INFINITY, signal);
 }
 
-async function runAstro(
+/** With `assets`, it's the build of `start-renderer.ts`. */
+export async function startAstro(
   { book, base, site, repository, out, log, print, downloads, signal }: BuildOptions,
   cache: string,
-): Promise<void> {
+  assets?: string,
+) {
   // A start that finds the site in the cache doesn't need execa.
   const { execa } = await import('execa');
   const child = execa(process.execPath, [ASTRO, 'build'], {
@@ -72,12 +79,14 @@ async function runAstro(
       KFS_SITE_OUT: out,
       KFS_SITE_CACHE: cache,
       KFS_SITE_COLORS: join(CACHE, 'colors'),
+      KFS_SITE_ASSETS: assets,
       KFS_SITE_DOWNLOADS: JSON.stringify(downloads ?? {}),
       KFS_SITE_ADDRESS: site,
       KFS_SITE_REPOSITORY: repository,
       ...(print && { KFS_SITE_PRINT: '1' }),
     },
     stdin: 'ignore',
+    ipc: true,
     buffer: false,
     reject: false,
     cancelSignal: signal,
@@ -90,12 +99,14 @@ async function runAstro(
   };
   child.stdout.on('data', collect);
   child.stderr.on('data', collect);
-  const { failed, shortMessage } = await child;
-  signal?.throwIfAborted();
-  if (!failed) return;
-  throw new KfsError('book-invalid', `the site does not build\n${tail.trim() || shortMessage}`, {
-    next: oddPath([CHECKOUT, resolve(book)]) ?? 'fix the problem shown above',
+  const ended = child.then(({ failed, shortMessage }) => {
+    signal?.throwIfAborted();
+    if (!failed) return;
+    throw new KfsError('book-invalid', `the site does not build\n${tail.trim() || shortMessage}`, {
+      next: oddPath([CHECKOUT, resolve(book)]) ?? 'fix the problem shown above',
+    });
   });
+  return { child, ended };
 }
 
 /** Astro and Vite put paths into JavaScript, URLs, and glob patterns without escaping them. */

@@ -9,13 +9,11 @@ import { harden, type Serve } from './static.ts';
 export interface Rooms extends Endpoint {
   server: string;
   runs: Runs;
-  /** The pages as last built, and the digests of their inline scripts. */
-  pages(): { serve: Serve; scripts: string[] };
+  pages: Serve;
 }
 
 export async function serveRequest(rooms: Rooms, request: IncomingMessage, response: ServerResponse) {
-  const { serve, scripts } = rooms.pages();
-  harden(response, scripts, rooms.port);
+  harden(response);
   const denied = checkHost(rooms, request.headers) ?? checkOrigin(rooms, request.headers, false);
   if (denied) return refuse(response, denied);
   if (request.method !== 'GET' && request.method !== 'HEAD') {
@@ -26,7 +24,7 @@ export async function serveRequest(rooms: Rooms, request: IncomingMessage, respo
       message: "HTTP requests can't change anything.",
     });
   }
-  if (!request.url?.startsWith('/api/')) return serve(request, response);
+  if (!request.url?.startsWith('/api/')) return rooms.pages(request, response);
   const stranger = checkToken(rooms, tokenOfRequest(request.headers));
   if (stranger) return refuse(response, stranger);
   return serveApi(rooms, request, response);

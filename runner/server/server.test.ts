@@ -17,7 +17,6 @@ for (const [code, message] of [
       process.nextTick(() => this.emit('error', Object.assign(new Error(code), { code })));
       return this;
     });
-    const site = { folder, scripts: [] };
-    const started = startServer({ runner, paths: statePaths(folder), site, port: 80 });
+    const started = startServer({ runner, paths: statePaths(folder), pages: () => {}, port: 80 });
     await assert.rejects(started, { code: 'usage', message });
   });

@@ -13,13 +13,13 @@ import type { Endpoint } from './guard.ts';
 import { serveRequest } from './http.ts';
 import { Hub } from './hub.ts';
 import { openSockets } from './socket.ts';
-import { type Site, serveSite } from './static.ts';
+import type { Serve } from './static.ts';
 
 export interface ServerOptions<P extends Plan> {
   runner: Runner<P>;
   further?: FurtherServices | undefined;
   paths: StatePaths;
-  site: Site;
+  pages: Serve;
   /** 0 lets the system choose. */
   port: number;
 }
@@ -29,24 +29,18 @@ export interface RunningServer<P extends Plan = Plan> {
   url: string;
   port: number;
   hub: Hub<P>;
-  /** Serves another build of the book from now on. */
-  setSite(site: Site): void;
   /** Lets running steps run. */
   close(): Promise<void>;
 }
 
 export async function startServer<P extends Plan>(options: ServerOptions<P>): Promise<RunningServer<P>> {
-  const { runner, further, paths, site, port } = options;
+  const { runner, further, paths, pages, port } = options;
   const endpoint: Endpoint = { port, token: randomBytes(32).toString('hex') };
   const hub = new Hub(runner, randomBytes(8).toString('hex'), paths, further);
   const { runs } = hub;
-  let pages = { serve: serveSite(site.folder), scripts: site.scripts };
-  const setSite = (next: Site) => {
-    pages = { serve: serveSite(next.folder), scripts: next.scripts };
-  };
 
   const http = createServer((request, response) => {
-    const rooms = { ...endpoint, server: hub.server, runs, pages: () => pages };
+    const rooms = { ...endpoint, server: hub.server, runs, pages };
     serveRequest(rooms, request, response).catch(() => response.destroy());
   });
   const sockets = openSockets(endpoint, hub);
@@ -72,7 +66,6 @@ export async function startServer<P extends Plan>(options: ServerOptions<P>): Pr
     url: `http://127.0.0.1:${endpoint.port}/#token=${endpoint.token}`,
     port: endpoint.port,
     hub,
-    setSite,
     close,
   };
 }

@@ -1,111 +1,44 @@
-/**
- * The built book for this runner: built when something that the pages are made from has changed, else taken as
- * it is. Builds are kept by the digest of their sources, so that going back to an earlier text costs nothing.
- */
-import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
-import { mkdir, readdir, readFile, rm, stat, utimes } from 'node:fs/promises';
-import { join, relative } from 'node:path';
+/** Whole sites, kept by the digest of their sources, so that neither a start nor going back to an earlier text needs a build. */
+import { cp, mkdir, mkdtempDisposable, readdir, rename, rm, stat, utimes } from 'node:fs/promises';
+import { join } from 'node:path';
 import { z } from 'zod';
 import { readJsonIfIntact } from '../../base/json-file.ts';
 import { replaceFile } from '../../base/replace-file.ts';
 import { siteScripts } from './csp.ts';
 import type { Site } from './static.ts';
 
-export interface SiteSources {
-  /** The checkout, whose components, styles and settings make the pages. */
-  checkout: string;
-  /** Folder of the book. */
-  book: string;
-  /** Where builds are kept. */
-  cache: string;
-  /** Writes the site of a book into a folder. */
-  build(book: string, out: string): Promise<void>;
-}
-
-/** What in the checkout makes a page, beside the book itself. */
-const MAKERS = [
-  'astro.config.mjs',
-  'content.config.ts',
-  'components',
-  'pages',
-  'styles',
-  'public',
-  'package-lock.json',
-  // The pages show files of the program, and say which suites have passed with it.
-  'kfs',
-  'base',
-  'cli',
-  'cluster',
-  'runner',
-  'lab',
-  'software',
-  'e2e',
-];
 const KEEP = 3;
-/** Written last: a build without it was cut short. */
+/** Written last: a folder without it is no site. */
 const STAMP = '.kfs-scripts.json';
 
-/** `building` is told when it will take a moment. */
-export async function prepareSite(sources: SiteSources, building: () => void = () => {}): Promise<Site> {
-  const digest = await sourcesDigest(sources);
-  const folder = join(sources.cache, digest);
-  const scripts = readStamp(folder) ?? (await buildInto(folder, sources, building));
-  await forgetOld(sources.cache, folder);
-  return { folder, scripts };
+export async function keptSite(cache: string, name: string): Promise<Site | undefined> {
+  const folder = join(cache, name);
+  const scripts = readJsonIfIntact(join(folder, STAMP), z.array(z.string()));
+  if (scripts) await utimes(folder, new Date(), new Date());
+  return scripts && { folder, scripts };
 }
 
-/** sha256 hex, shortened, over names and contents of everything that the pages are made from. */
-export async function sourcesDigest({
-  checkout,
-  book,
-}: Pick<SiteSources, 'checkout' | 'book'>): Promise<string> {
-  const hash = createHash('sha256');
-  const content = [join(book, 'content'), book].find(path => existsSync(path)) ?? book;
-  for (const root of [...MAKERS.map(maker => join(checkout, maker)), content, join(book, 'public')]) {
-    for (const file of await filesOf(root)) {
-      if (file.endsWith('.test.ts')) continue;
-      hash.update(`\0${relative(root, file)}\0`).update(await readFile(file));
-    }
-  }
-  return hash.digest('hex').slice(0, 16);
-}
-
-async function filesOf(path: string): Promise<string[]> {
-  const info = await stat(path).catch(() => undefined);
-  if (!info) return [];
-  if (info.isFile()) return [path];
-  const entries = await readdir(path, { recursive: true, withFileTypes: true });
-  return entries
-    .filter(entry => entry.isFile() && !/node_modules|(^|\/)\./.test(relative(path, entry.parentPath)))
-    .map(entry => join(entry.parentPath, entry.name))
-    .sort();
-}
-
-async function buildInto(
-  folder: string,
-  { build, book, cache }: SiteSources,
-  building: () => void,
-): Promise<string[]> {
-  building();
+/** Copies a built site into the cache. Another runner may share the cache, and be serving the same site already. */
+export async function keepSite(cache: string, name: string, built: string): Promise<Site> {
   await mkdir(cache, { recursive: true, mode: 0o700 });
-  // A build that was cut short is no site; `build` replaces only what is one.
-  await rm(folder, { recursive: true, force: true });
-  await build(book, folder);
-  const scripts = await siteScripts(folder);
-  replaceFile(join(folder, STAMP), JSON.stringify(scripts));
-  return scripts;
+  const site = { folder: join(cache, name), scripts: await siteScripts(built) };
+  await using draft = await mkdtempDisposable(join(cache, '.'));
+  await cp(built, draft.path, { recursive: true });
+  replaceFile(join(draft.path, STAMP), JSON.stringify(site.scripts));
+  if (!(await keptSite(cache, name))) {
+    await rm(site.folder, { recursive: true, force: true });
+    await rename(draft.path, site.folder);
+  }
+  await forgetOld(cache);
+  return site;
 }
-
-const readStamp = (folder: string) => readJsonIfIntact(join(folder, STAMP), z.array(z.string()));
 
 /** Keeps the last few, by when they were last served. */
-async function forgetOld(cache: string, current: string): Promise<void> {
-  await utimes(current, new Date(), new Date());
+async function forgetOld(cache: string): Promise<void> {
   const builds = await Promise.all(
     (await readdir(cache)).map(async name => ({
       path: join(cache, name),
-      at: (await stat(join(cache, name))).mtimeMs,
+      at: (await stat(join(cache, name)).catch(() => undefined))?.mtimeMs ?? 0,
     })),
   );
   const old = builds.sort((a, b) => b.at - a.at).slice(KEEP);

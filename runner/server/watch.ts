@@ -1,68 +1,80 @@
 /** Watches the book and the plan, and tells the runner and the pages when they change. */
-import { existsSync, mkdirSync, watch } from 'node:fs';
+import { type FSWatcher, mkdirSync, watch } from 'node:fs';
 import { basename, dirname } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { formatError } from '../../base/errors.ts';
-import type { Manifest } from '../book/manifest.ts';
+import { type ChapterMemory, readValidBook } from '../book/compile.ts';
 import type { Plan } from '../plan.ts';
 import type { Hub } from './hub.ts';
-import type { Site } from './static.ts';
+import type { LiveSite } from './live-site.ts';
+import { authorsFolders, isIgnored, readSources, type SitePlaces, unlessGone } from './site-sources.ts';
 
-export interface Watched {
+export interface Watched extends SitePlaces {
   hub: Hub;
-  /** Folder whose chapters are compiled. */
-  content: string;
+  site: LiveSite;
   planFile: string;
-  compile(): Promise<Manifest>;
   /** null while there is none; throws for an invalid one. */
   loadPlan(): Plan | null;
-  /** Builds the pages anew; resolves when they can be served. */
-  rebuild(): Promise<Site>;
-  setSite(site: Site): void;
 }
 
-/** Editors write in several moves: what comes within this many milliseconds is one change. */
-const SETTLE = 150;
+/** Editors write in several moves: what comes within this many milliseconds is one change. An author is waiting. */
+const SETTLE = { book: 50, plan: 150 };
 
 /** Returns the end of it. */
 export function watchBookAndPlan(watched: Watched): () => void {
   const stop = new AbortController();
-  const book = debounced(() => bookChanged(watched), stop.signal);
-  const plan = debounced(() => planChanged(watched), stop.signal);
+  const plan = debounced(() => planChanged(watched), SETTLE.plan, stop.signal);
   mkdirSync(dirname(watched.planFile), { recursive: true, mode: 0o700 });
   const name = basename(watched.planFile);
-  // A bare folder of chapters may hold the state directory, `.kfs`, which changes with every run.
-  const onBook = (_event: string, file: string | null) => file?.startsWith('.') || book();
-  const watchers = [
-    ...(existsSync(watched.content)
-      ? [watch(watched.content, { recursive: true, signal: stop.signal }, onBook)]
-      : []),
-    // The folder, not the file: a file that is replaced is another one.
-    watch(dirname(watched.planFile), { signal: stop.signal }, (_event, file) => file === name && plan()),
-  ];
-  for (const watcher of watchers) watcher.on('error', () => {});
+  // The folder, not the file: a file that is replaced is another one.
+  const onPlan = (_event: string, file: string | null) => file === name && plan();
+  watch(dirname(watched.planFile), { signal: stop.signal }, onPlan).on('error', () => {});
+  watchBook(watched, stop.signal);
   return () => stop.abort();
 }
 
-/** Texts first, so that nothing old is run; the pages follow when they are built. */
-async function bookChanged({ hub, compile, rebuild, setSite }: Watched): Promise<void> {
-  let manifest: Manifest;
-  try {
-    manifest = await compile();
-  } catch (error) {
-    hub.announceSite({ state: 'broken', message: formatError(error) });
-    return;
+/** Watches each folder by itself, because Node's `recursive` loses a file that an editor saves by replacing it. */
+function watchBook(watched: Watched, signal: AbortSignal): void {
+  const { hub, site } = watched;
+  const memory: ChapterMemory = new Map();
+  let watchers: FSWatcher[] = [];
+  /** Undefined after an error, so that saving again tries again. */
+  let shown = site.digest;
+  const onEvent = (_event: string, file: string | null) => isIgnored(file ?? '') || changed();
+  const watchAll = (folders: string[]) => {
+    const old = watchers;
+    watchers = folders.flatMap(
+      folder => unlessGone(() => watch(folder, onEvent).on('error', () => {})) ?? [],
+    );
+    for (const watcher of old) watcher.close();
+  };
+  signal.addEventListener('abort', () => watchAll([]));
+
+  // Texts first, so that nothing old is run. The pages follow.
+  async function look(): Promise<void> {
+    let state: 'broken' | 'failed' = 'broken';
+    try {
+      watchAll(authorsFolders(watched));
+      const sources = readSources(watched);
+      if (sources.digest === shown) return;
+      shown = undefined;
+      const { manifest } = await readValidBook(watched.book, memory);
+      if (!isDeepStrictEqual(manifest, hub.runner.manifest())) {
+        hub.runner.setManifest(manifest);
+        hub.announceBook();
+      }
+      state = 'failed';
+      hub.announceSite({ state: 'building' });
+      hub.announceSite({ state: 'ready', edited: await site.show(sources) });
+      shown = sources.digest;
+    } catch (error) {
+      hub.announceSite({ state, message: formatError(error) });
+    }
   }
-  if (manifest.digest !== hub.runner.manifest().digest) {
-    hub.runner.setManifest(manifest);
-    hub.announceBook();
-  }
-  try {
-    hub.announceSite({ state: 'building' });
-    setSite(await rebuild());
-    hub.announceSite({ state: 'ready' });
-  } catch (error) {
-    hub.announceSite({ state: 'failed', message: formatError(error) });
-  }
+  const changed = debounced(look, SETTLE.book, signal);
+  watchAll(authorsFolders(watched));
+  // For an edit during the start.
+  changed();
 }
 
 /**
@@ -81,12 +93,12 @@ export function planChanged({ hub, loadPlan }: Pick<Watched, 'hub' | 'loadPlan'>
 }
 
 /** One piece of work, some time after the last call, never twice at once. */
-function debounced(work: () => unknown, signal: AbortSignal): () => void {
+function debounced(work: () => unknown, ms: number, signal: AbortSignal): () => void {
   let timer: NodeJS.Timeout | undefined;
   let running: Promise<unknown> = Promise.resolve();
   signal.addEventListener('abort', () => clearTimeout(timer));
   return () => {
     clearTimeout(timer);
-    timer = setTimeout(() => (running = running.then(() => signal.aborted || work())), SETTLE);
+    timer = setTimeout(() => (running = running.then(() => signal.aborted || work())), ms);
   };
 }

@@ -1,12 +1,12 @@
 /** From the command to the running server, and to its end. */
 
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatError, KfsError } from '../../../base/errors.ts';
 import { onInterrupt } from '../../../base/interrupt.ts';
 import { openRunner } from '../../../cluster/operate/open.ts';
 import { compileBook } from '../../../runner/book/compile.ts';
-import { buildSite } from '../../../runner/publish/build-site.ts';
+import type { Plan } from '../../../runner/plan.ts';
+import { startRenderer } from '../../../runner/publish/start-renderer.ts';
 import type { Runner } from '../../../runner/run/runner.ts';
 import {
   answers,
@@ -16,10 +16,16 @@ import {
   writeAddress,
 } from '../../../runner/server/address-file.ts';
 import { serveCommands } from '../../../runner/server/commands.ts';
-import type { FurtherServices } from '../../../runner/server/further.ts';
+import type { Hub } from '../../../runner/server/hub.ts';
+import { LiveSite } from '../../../runner/server/live-site.ts';
 import { hasDisplay, openBrowser } from '../../../runner/server/open-browser.ts';
-import { assertPortFree, type RunningServer, startServer } from '../../../runner/server/server.ts';
-import { prepareSite } from '../../../runner/server/site-cache.ts';
+import {
+  assertPortFree,
+  type RunningServer,
+  type ServerOptions,
+  startServer,
+} from '../../../runner/server/server.ts';
+import { readSources } from '../../../runner/server/site-sources.ts';
 import { planChanged, watchBookAndPlan } from '../../../runner/server/watch.ts';
 import { BOOK_FOLDER, CHECKOUT } from '../../../runner/state.ts';
 import { docsFolder, type Globals, paint } from '../../context.ts';
@@ -34,18 +40,20 @@ export async function start(at: Globals, options: StartOptions): Promise<void> {
   const { port } = options;
   const running = await runningAt(at.paths.server);
   if (running) return pointTo(running, at, options);
-  // Building the pages can take minutes.
   if (port) await assertPortFree(port);
-  const { runner, planProblem } = await open(at);
-  const cluster = isOfCluster(runner) ? servedCluster(at, options, runner) : undefined;
-  const server = await serve(at, runner, cluster?.services, port).catch(async error => {
-    await runner.close();
-    throw error;
-  });
-  server.hub.planProblem = planProblem;
+  let hub: Hub | undefined;
+  const site = liveSite(at, message => hub?.announceSite({ state: 'failed', message }));
+  const { runner, planProblem, cluster, server } = await openAndServe(at, options, site).catch(
+    async error => {
+      await site.close();
+      throw error;
+    },
+  );
+  hub = server.hub;
+  hub.planProblem = planProblem;
   const noCommands = await takeCommands(at, server);
   writeAddress(at.paths.server, { pid: process.pid, url: server.url, book: nameOf(at.book) });
-  const unwatch = watch(at, server);
+  const unwatch = watch(at, server, site);
   void runner.resume();
   tell(server.url, at, options);
   cluster?.begin(server.hub);
@@ -56,8 +64,8 @@ export async function start(at: Globals, options: StartOptions): Promise<void> {
   const unfinished = (await cluster?.end()) ?? '';
   if (!at.json) process.stderr.write(`\n${goodbye(runner)}${unfinished}\n`);
   await server.close();
-  await runner.close();
-  // A page that is still closing, or a build, is not waited for.
+  await Promise.all([runner.close(), site.close()]);
+  // A page that is still closing is not waited for.
   process.exit(signal === 'SIGHUP' ? 129 : 0);
 }
 
@@ -71,16 +79,27 @@ async function open(at: Globals): Promise<{ runner: Runner; planProblem?: string
   }
 }
 
-async function serve(
-  at: Globals,
-  runner: Runner,
-  further: FurtherServices | undefined,
-  port: number | undefined,
-): Promise<RunningServer> {
-  const site = await prepareSite(sources(at), () => {
+/** Astro runs in a process of its own, so it starts while the book is opened. */
+async function openAndServe(at: Globals, options: StartOptions, site: LiveSite) {
+  const shown = site.show(readSources(placesOf(at)), () => {
     if (!at.json) process.stderr.write('kfs: building the pages, because something has changed\n');
   });
-  const options = { runner, further, paths: at.paths, site };
+  const { runner, planProblem } = await open(at);
+  try {
+    const cluster = isOfCluster(runner) ? servedCluster(at, options, runner) : undefined;
+    await shown;
+    const served = { runner, further: cluster?.services, paths: at.paths, pages: site.serve };
+    return { runner, planProblem, cluster, server: await serve(served, options.port) };
+  } catch (error) {
+    await runner.close();
+    throw error;
+  }
+}
+
+async function serve(
+  options: Omit<ServerOptions<Plan>, 'port'>,
+  port: number | undefined,
+): Promise<RunningServer> {
   if (port !== undefined) return startServer({ ...options, port });
   try {
     return await startServer({ ...options, port: USUAL_PORT });
@@ -90,20 +109,21 @@ async function serve(
   }
 }
 
-const sources = ({ book, paths }: Globals) => ({
-  ...{ checkout: CHECKOUT, book, cache: join(paths.root, 'site') },
-  build: (from: string, out: string) => buildSite({ book: from, base: '/', out }),
-});
+const placesOf = ({ book }: Globals) => ({ checkout: CHECKOUT, book });
 
-function watch(at: Globals, server: RunningServer): () => void {
-  const inside = join(at.book, 'content');
-  return watchBookAndPlan({
-    ...{ hub: server.hub, setSite: server.setSite, planFile: at.paths.plan },
-    content: existsSync(inside) ? inside : docsFolder(at.book),
-    compile: () => compileBook(at.book),
-    loadPlan: () => rulesOf(at).load(at.paths),
-    rebuild: () => prepareSite(sources(at)),
+const liveSite = (at: Globals, tell: (message: string) => void) =>
+  new LiveSite({
+    ...{ ...placesOf(at), docs: docsFolder(at.book), cache: join(at.paths.root, 'site') },
+    startRenderer: signal => startRenderer(at.book, signal),
+    onProblem(error) {
+      process.stderr.write(`kfs: ${formatError(error)}\n`);
+      tell(formatError(error));
+    },
   });
+
+function watch(at: Globals, { hub }: RunningServer, site: LiveSite): () => void {
+  const loadPlan = () => rulesOf(at).load(at.paths);
+  return watchBookAndPlan({ ...placesOf(at), hub, site, planFile: at.paths.plan, loadPlan });
 }
 
 /** Some file systems have no sockets. The page works there, too. */

@@ -12,6 +12,7 @@ import { sshMachine } from '../../../runner/machine/ssh.ts';
 import { createRunner } from '../../../runner/run/engine.ts';
 import { testBook } from '../../../runner/run/testing/book.ts';
 import { startServer } from '../../../runner/server/server.ts';
+import { serveSite } from '../../../runner/server/static.ts';
 import { type StatePaths, statePaths } from '../../../runner/state.ts';
 
 /** Bytes that the step `flood` writes. */
@@ -41,7 +42,7 @@ if (import.meta.main) {
   writeFileSync(join(site, 'index.html'), '<!doctype html><title>Book</title>');
   const paths = statePaths(join(dir, 'state'));
   const runner = await rigRunner(paths, { name, configFile });
-  const server = await startServer({ runner, paths, site: { folder: site, scripts: [] }, port: 0 });
+  const server = await startServer({ runner, paths, pages: serveSite(site), port: 0 });
   process.stdout.write(`${server.url}\n`);
   process.stdin.resume().once('end', async () => {
     await server.close();

@@ -15,6 +15,7 @@ import { statePaths } from '../../state.ts';
 import { siteScripts } from '../csp.ts';
 import type { FurtherServices } from '../further.ts';
 import { startServer } from '../server.ts';
+import { servePages } from '../static.ts';
 import { RELAY, Relay } from './relay.ts';
 import { addressOf, type Knock, Visitor } from './visitor.ts';
 
@@ -41,7 +42,8 @@ export async function serverFixture(
   const runner = await createRunner({ rules: TEST_RULES, manifest, plan, paths, machines });
   const events: RunEvent[] = [];
   runner.subscribe(event => void events.push(event));
-  const server = await startServer({ runner, further, paths, site: await writeSite(folder), port: 0 });
+  const pages = servePages(await writeSite(folder));
+  const server = await startServer({ runner, further, paths, pages, port: 0 });
   const address = addressOf(server.url);
   const cleanups: (() => unknown)[] = [];
   function visit(knock?: Knock): Visitor {

@@ -9,8 +9,6 @@ import { wellCluster } from '../cluster/observe/health/testing/seen.ts';
 import type { BookRunner } from './support/runner.ts';
 import { expect, expectAccessible, test } from './support/test.ts';
 
-test.use({ of: 'cluster-drawing' });
-
 const RECORDING = join(import.meta.dirname, '..', 'public', 'recordings', 'cluster.json');
 const PHONE = { width: 390, height: 844 };
 const box = (page: Page, name: string) => page.getByRole('group', { name, exact: true });

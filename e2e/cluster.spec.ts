@@ -12,7 +12,7 @@ import { expect, expectAccessible, test } from './support/test.ts';
 
 const NAMES = ['n1', 'n2', 'n3'];
 const API = '10.99.0.10';
-test.use({ of: 'cluster', machines: NAMES });
+test.use({ machines: NAMES });
 test.describe.configure({ mode: 'serial' });
 
 let programs: Record<string, Programs>;

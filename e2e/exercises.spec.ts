@@ -2,7 +2,7 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, expectAccessible, test } from './support/test.ts';
 
-test.use({ of: 'exercises', book: 'rules', machines: ['n1'] });
+test.use({ book: 'rules', machines: ['n1'] });
 test.describe.configure({ mode: 'serial' });
 
 test('an exercise breaks neither a real machine nor one that is unwell', async ({ page, runner }) => {

@@ -6,7 +6,6 @@ import { compileBook } from '../runner/book/compile.ts';
 import { expect, expectAccessible, prove, rowOf, test } from './support/test.ts';
 
 test.use({
-  of: 'folds',
   book: 'rules',
   machines: ['n1'],
   permissions: ['clipboard-read', 'clipboard-write'],

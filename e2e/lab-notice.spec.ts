@@ -5,13 +5,12 @@ import type { LabPreparation } from '../cluster/services/messages.ts';
 import type { BookRunner } from './support/runner.ts';
 import { expect, expectAccessible, test } from './support/test.ts';
 
-test.use({ of: 'lab-notice' });
-
 type Tell = (lab: LabPreparation | null) => void;
 
 /** Opens a chapter; what is told is heard as if the runner had said it. Resolves once the page is connected. */
 async function open(page: Page, runner: BookRunner): Promise<{ tell: Tell; asked: string[] }> {
   const asked: string[] = [];
+  let told: LabPreparation | null = null;
   let send: ((text: string) => void) | undefined;
   await page.routeWebSocket(/./, socket => {
     const server = socket.connectToServer();
@@ -19,11 +18,20 @@ async function open(page: Page, runner: BookRunner): Promise<{ tell: Tell; asked
       asked.push(String(message));
       server.send(message);
     });
+    // On a busy host the page connects again, and gets the whole state.
+    server.onMessage(text => {
+      const message = JSON.parse(String(text));
+      socket.send(message.type === 'welcome' ? JSON.stringify({ ...message, lab: told }) : text);
+    });
     send = text => socket.send(text);
   });
   await page.goto(runner.at('/basics/files/'));
   await expect(page.getByRole('banner').getByText('Connected')).toBeVisible();
-  return { tell: lab => send!(JSON.stringify({ type: 'lab', lab })), asked };
+  const tell: Tell = lab => {
+    told = lab;
+    send!(JSON.stringify({ type: 'lab', lab }));
+  };
+  return { tell, asked };
 }
 
 const IMPOSSIBLE: LabPreparation = {

@@ -3,7 +3,7 @@ import type { Locator } from '@playwright/test';
 import { compileBook } from '../runner/book/compile.ts';
 import { expect, expectAccessible, test } from './support/test.ts';
 
-test.use({ of: 'reading', permissions: ['clipboard-read', 'clipboard-write'] });
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
 const PAGE = '/basics/files/';
 const box = async (element: Locator) => (await element.boundingBox())!;

@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test';
 import { TestRoot } from '../cluster/observe/explain/testing/root.ts';
 import { expect, expectAccessible, test } from './support/test.ts';
 
-test.use({ of: 'machine', machines: ['n1'] });
+test.use({ machines: ['n1'] });
 
 const details = (page: Page) => page.locator('.machine-details');
 const title = (page: Page) => details(page).getByRole('heading', { level: 2 });

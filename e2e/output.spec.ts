@@ -4,8 +4,6 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { expect, outputOf, prove, rowOf, runButton, test } from './support/test.ts';
 
-test.use({ of: 'output' });
-
 const OUTPUT = '/basics/output/';
 
 /**

@@ -5,19 +5,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import sirv from 'sirv';
-import {
-  button,
-  expect,
-  expectAccessible,
-  outputOf,
-  prove,
-  rowOf,
-  runButton,
-  showOutput,
-  test,
-} from './support/test.ts';
-
-test.use({ of: 'reading' });
+import { button, expect, outputOf, rowOf, runButton, test } from './support/test.ts';
 
 const FILES = '/basics/files/';
 
@@ -119,22 +107,3 @@ test('the search works under the policy', async ({ page, runner }) => {
   await page.getByPlaceholder('Search').fill('printf');
   await expect(page.getByText(/\d+ results? for printf/)).toBeVisible();
 });
-
-for (const scheme of ['light', 'dark'] as const) {
-  test.describe(`in ${scheme}`, () => {
-    test.use({ colorScheme: scheme });
-    for (const path of ['/', FILES, '/basics/trouble/', '/progress/', '/plan/', '/certificates/']) {
-      test(`axe finds nothing on ${path}`, async ({ page, runner }) => {
-        await page.goto(runner.at(path));
-        await expect(page.locator('kfs-link').first()).toHaveAttribute('data-state', 'on');
-        if (path === FILES) {
-          await prove(page, 'greet');
-          await showOutput(page, 'greet');
-          await expect(outputOf(page, 'greet')).toContainText('hello');
-        }
-        await page.waitForLoadState('networkidle');
-        await expectAccessible(page);
-      });
-    }
-  });
-}

@@ -2,8 +2,6 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, rowOf, test } from './support/test.ts';
 
-test.use({ of: 'route' });
-
 const next = (page: Page) => page.locator('a[rel="next"]');
 const tick = (page: Page) => page.locator('.kfs-tick input');
 const inContents = (page: Page, slug: string) => page.locator(`.book-contents a[data-chapter="${slug}"]`);

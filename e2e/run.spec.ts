@@ -1,7 +1,5 @@
 import { button, expect, outputOf, prove, rowOf, runButton, test } from './support/test.ts';
 
-test.use({ of: 'run' });
-
 const FILES = '/basics/files/';
 
 test('a reader reads, clicks Run, sees the output, the proof and the ring; a reload keeps it', async ({

@@ -1,7 +1,7 @@
 /** The live pages of a book that isn't about the cluster. */
 import { expect, prove, test } from './support/test.ts';
 
-test.use({ of: 'runbook', book: 'runbook' });
+test.use({ book: 'runbook' });
 
 test('a runbook’s pages run its steps, and neither offer nor request anything of a cluster', async ({
   page,

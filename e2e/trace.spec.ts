@@ -11,7 +11,7 @@ import { RECORDINGS } from '../components/trace/recordings.ts';
 import { statePaths } from '../runner/state.ts';
 import { expect, expectAccessible, test } from './support/test.ts';
 
-test.use({ of: 'trace', machines: ['n1'] });
+test.use({ machines: ['n1'] });
 
 const figure = (page: Page, name: string) => page.getByRole('figure', { name, exact: true });
 const card = (within: Locator) => within.locator('.trace-card:visible');

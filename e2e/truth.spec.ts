@@ -7,7 +7,7 @@ import * as fc from 'fast-check';
 import type { BookRunner } from './support/runner.ts';
 import { button, expect, expectAccessible, outputOf, prove, rowOf, runButton, test } from './support/test.ts';
 
-test.use({ of: 'truth', machines: ['n1', 'n2', 'n3', 'n4', 'n5'] });
+test.use({ machines: ['n1', 'n2', 'n3', 'n4', 'n5'] });
 
 const FILES = '/basics/files/';
 const TROUBLE = '/basics/trouble/';

@@ -1,8 +1,6 @@
 /** The ways through the book, and the ways out of trouble. */
 import { expect, expectAccessible, runButton, test } from './support/test.ts';
 
-test.use({ of: 'ways' });
-
 test('a route that is chosen on the cover decides what Progress and kfs run do', async ({ page, runner }) => {
   await page.goto(runner.at('/'));
   await page.locator('[data-route="short"] summary').click();

@@ -5,8 +5,6 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, prove, runButton, test } from './support/test.ts';
 
-test.use({ of: 'where' });
-
 const FILES = '/basics/files/';
 const chapter = (page: Page, title: string) =>
   page.getByRole('table', { name: 'Chapters' }).getByRole('row').filter({ hasText: title });

@@ -67,7 +67,8 @@ test('a build that fails names the cause, however much it prints after it', asyn
   const failing = building('echo "a module: 403 Forbidden" >&2; sleep 0.2; seq 100; false');
   await assert.rejects(
     buildComponent(testComponent(testFolder(t)), failing),
-    /status 1:\n {4}a module: 403 Forbidden\n/,
+    // A busy host may read the two streams in the other order.
+    /(status 1:| 100)\n {4}a module: 403 Forbidden$/m,
   );
 });
 

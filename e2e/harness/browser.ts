@@ -38,8 +38,9 @@ function causeOf({ status, results }: z.infer<typeof testSchema>): string {
   return error.location ? `line ${error.location.line}: ${said}` : said;
 }
 
-const filesWith = (filter = ''): string[] =>
-  testFiles(['e2e/*.spec.ts']).filter(file => file.includes(filter));
+/** These take long, or need the pages of another book. */
+const MORE =
+  'e2e/{accessible,cluster,cluster-drawing,exercises,folds,route,rules,runbook,trace,truth}.spec.ts';
 
 /** Only Debian has the package, and the tests also pass without it. */
 async function offerHeadlessShell(): Promise<void> {
@@ -51,21 +52,20 @@ async function offerHeadlessShell(): Promise<void> {
   );
 }
 
-export const browserSuite: Suite = {
-  name: 'browser',
-  scope: 'quick',
-  about: 'a small book in Chromium, with the real server and engine, and three machines behind sshd',
+const specSuite = (suite: Pick<Suite, 'name' | 'scope' | 'about' | 'minutes'>, files: string[]): Suite => ({
+  ...suite,
   needs: [CHROMIUM, ...SSH, ...NAMESPACES],
   beside: true,
-  matches: filter => filesWith(filter).length > 0,
-  async run({ output, signal, filter }) {
+  matches: filter => files.some(file => file.includes(filter)),
+  async run({ output, signal, filter = '' }) {
     await offerHeadlessShell();
     const report = join(output, 'report.json');
-    const args = ['test', '--config=e2e/playwright.config.ts', '--reporter=list,json', ...filesWith(filter)];
+    const chosen = files.filter(file => file.includes(filter));
+    const args = ['test', '--config=e2e/playwright.config.ts', '--reporter=list,json', ...chosen];
     const { status, strays } = await runOffline(tool('playwright'), args, signal, {
       PLAYWRIGHT_JSON_OUTPUT_NAME: report,
     });
-    const specs = specsIn(readJson(report, groupSchema, 'run `kfs test browser` again') ?? {});
+    const specs = specsIn(readJson(report, groupSchema, `run \`kfs test ${suite.name}\` again`) ?? {});
     const failures = specs
       .filter(({ tests }) => tests.some(test => test.status !== 'expected'))
       .map(({ file, title, tests }) => `e2e/${file}: ${title}: ${causeOf(tests[0]!)}`);
@@ -73,4 +73,22 @@ export const browserSuite: Suite = {
     if (status !== 0 && failures.length === 0) failures.push(`Playwright ended with status ${status}`);
     return withFailures({ ...NOTHING, passed }, [...failures, ...strays]);
   },
-};
+});
+
+export const browserSuite = specSuite(
+  {
+    name: 'browser',
+    scope: 'quick',
+    about: 'a small book in Chromium, with the real server and engine, and three machines behind sshd',
+  },
+  testFiles(['e2e/*.spec.ts', `!${MORE}`]),
+);
+
+export const moreBrowserSuite = specSuite(
+  {
+    name: 'more-browser',
+    scope: 'lab',
+    about: "the same for the cluster's pages, the engine's rules, routes, folds, and accessibility",
+  },
+  testFiles([MORE]),
+);

@@ -3,6 +3,7 @@ import { mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { CHECKOUT } from '../../runner/state.ts';
 import { runCommand } from './suite.ts';
 
 export const OFFLINE = join(import.meta.dirname, 'offline.sh');
@@ -17,6 +18,8 @@ export async function runOffline(
   signal: AbortSignal,
   environment: Record<string, string>,
 ): Promise<{ status: number; strays: string[] }> {
+  // Hundreds of processes load the sources that `kfs` has compiled already.
+  environment = { ...environment, NODE_COMPILE_CACHE: join(CHECKOUT, 'node_modules/.cache/kfs-compiled') };
   using folder = mkdtempDisposableSync(join(tmpdir(), 'kfs-offline-'));
   const report = join(folder.path, 'strays');
   const offline = ['--net', 'sh', OFFLINE, report];

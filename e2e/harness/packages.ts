@@ -44,13 +44,16 @@ export const WORKSTATION = [
   named('openssl', 'openssl', 'checks every certificate that kfs pki makes'),
 ];
 
-/** The suite has no network, so its tests can't install these themselves. */
+/** These two suites have no network, so their tests can't install anything themselves. */
 export const UNIT = [
   ...SSH,
   ...NAMESPACES,
   SHELLCHECK,
   PYFLAKES,
   named('procps', 'pgrep', 'finds the processes of a step'),
+];
+export const MORE_UNIT = [
+  ...UNIT,
   named('util-linux-extra', 'fincore', 'shows how much of a file is in the page cache'),
   named('zsh', 'zsh', "reads the plan's variables"),
   named('cpio', 'cpio', 'unpacks an archive of ours'),

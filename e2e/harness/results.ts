@@ -24,15 +24,17 @@ function resultsIn({ type, data }: TestEvent): z.infer<typeof resultSchema>[] {
   }
   if (type !== 'test:pass') return [];
   const why = data.skip || data.todo;
-  if (!why) return data.details.type === 'suite' ? [] : [true];
+  if (!why) return data.details.type === 'suite' || isFile(data) ? [] : [true];
   if (why === true) return [`${place(data)}: didn't run`];
   return IN_ANOTHER_SUITE.test(why) ? [] : [`${place(data)}: didn't run: ${why}`];
 }
 
-/** A file that fails as a whole is a test with the name of the file. */
+/** A file that shares a process, or fails as a whole, is a test with the name of the file. */
+export const isFile = ({ name }: { name: string }): boolean => /^\S+\.test\.ts$/.test(name);
+
 function place({ file = '', name }: { file?: string; name: string }): string {
   const path = relative('.', file);
-  return path === name ? path : `${path}: ${firstLine(name)}`;
+  return path === name || isFile({ name }) ? name : `${path}: ${firstLine(name)}`;
 }
 
 const firstLine = (text: string): string => text.split('\n')[0]!;

@@ -23,12 +23,13 @@ import { rollingSuite } from '../living/rolling.ts';
 import { mistakesSuite } from '../mistakes/suite.ts';
 import { lastReleaseSuite, olderEditionsSuite, secondEditionSuite } from '../upgraded/suite.ts';
 import { databasesSuite, volumesSuite } from '../volumes/suites.ts';
-import { browserSuite } from './browser.ts';
+import { browserSuite, moreBrowserSuite } from './browser.ts';
 import { FILES } from './files.ts';
 import {
   CHROMIUM,
   GH,
   GO,
+  MORE_UNIT,
   NAMESPACES,
   POPPLER,
   PYFLAKES,
@@ -119,6 +120,17 @@ export const SUITES: Suite[] = [
   firstPagesSuite,
   files('unit', 'quick', 'the tests beside the code that need no lab and no builder', { needs: UNIT }),
 
+  moreBrowserSuite,
+  unitSuite(
+    {
+      name: 'more-unit',
+      scope: 'lab',
+      about: 'the slower tests beside the code that need no lab',
+      needs: MORE_UNIT,
+    },
+    FILES['more-unit'],
+    { offline: true },
+  ),
   labBuildSuite,
   labEtcdSuite,
   bareSuite,

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { CHECKOUT } from '../../runner/state.ts';
 import { runOffline } from './offline.ts';
 import { resultsOf } from './results.ts';
+import { writePrograms } from './shared-process.ts';
 import { runCommand, type Suite, withFailures } from './suite.ts';
 import { inTemporaryFolder } from './temporary.ts';
 
@@ -21,8 +22,15 @@ export function testFiles(patterns: string[]): string[] {
   return globSync(include, { cwd: CHECKOUT, exclude }).sort();
 }
 
-/** A suite or part of `*.test.ts` files. In the scope `full`, it also runs the tests that these files skip as too slow. */
-export const unitSuite = (suite: Omit<Suite, 'run' | 'matches'>, files: string[]): Suite => ({
+/**
+ * A suite or part of `*.test.ts` files. In the scope `full`, it also runs the tests that these files skip as too slow.
+ * Files that run `offline` need neither the network nor a lab.
+ */
+export const unitSuite = (
+  suite: Omit<Suite, 'run' | 'matches'>,
+  files: string[],
+  { offline = suite.scope === 'quick' } = {},
+): Suite => ({
   ...suite,
   matches: filter => files.some(file => file.includes(filter)),
   async run({ output, signal, filter = '' }) {
@@ -30,16 +38,17 @@ export const unitSuite = (suite: Omit<Suite, 'run' | 'matches'>, files: string[]
     const report = join(output, 'results.json');
     const args = [
       '--test',
-      // Quick tests often wait for other processes, so one file more than there are processors keeps them busy.
-      `--test-concurrency=${quick ? Math.min(availableParallelism() + 1, 8) : 2}`,
+      // These tests often wait for other processes, so it takes more of them to keep the processors busy.
+      `--test-concurrency=${offline ? Math.min(availableParallelism() + 2, 8) : 2}`,
       `--test-timeout=${full ? LIMIT_MS.full : LIMIT_MS.plain}`,
       ...['--test-reporter=spec', '--test-reporter-destination=stdout'],
       ...[`--test-reporter=${SLOWEST}`, '--test-reporter-destination=stdout'],
       ...[`--test-reporter=${RESULTS}`, `--test-reporter-destination=${report}`],
-      ...files.filter(file => file.includes(filter)),
     ];
+    const chosen = files.filter(file => file.includes(filter));
     const { status, strays } = await inTemporaryFolder(async environment => {
-      if (quick) return runOffline(process.execPath, args, signal, environment);
+      args.push(...(quick ? writePrograms(chosen, environment.TMPDIR!) : chosen));
+      if (offline) return runOffline(process.execPath, args, signal, environment);
       const status = await runCommand(process.execPath, args, signal, {
         ...environment,
         ...(full && { KFS_FULL: '1' }),

@@ -7,25 +7,46 @@ import { BookRunner } from './runner.ts';
 export { expect };
 
 interface Options {
-  /** A name of its own gives a file a runner of its own. */
-  of: string;
   /** Names of the machines behind the book; none means the workstation only. */
   machines: string[];
   /** A folder of e2e/fixtures. */
   book: string;
 }
 
-export const test = base.extend<{ complaints: string[] }, Options & { runner: BookRunner }>({
-  of: ['', { scope: 'worker', option: true }],
-  machines: [[], { scope: 'worker', option: true }],
-  book: ['small', { scope: 'worker', option: true }],
-  runner: [
-    async ({ machines, book }, use, { project }) => {
-      const runner = await BookRunner.start({ machines, book, sites: join(project.outputDir, 'sites') });
-      await use(runner);
-      await runner.stop();
+interface Fixtures extends Options {
+  runner: BookRunner;
+  complaints: string[];
+}
+
+/** The runner of the file whose tests are running. */
+interface Current {
+  file?: string;
+  runner?: BookRunner;
+}
+
+// An option in the worker's scope would start another worker, and another Chromium, for each file.
+export const test = base.extend<Fixtures, { current: Current }>({
+  machines: [[], { option: true }],
+  book: ['small', { option: true }],
+  current: [
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads from this pattern what a fixture needs
+    async ({}, use) => {
+      const current: Current = {};
+      await use(current);
+      await current.runner?.stop();
     },
-    { scope: 'worker', timeout: 600_000 },
+    { scope: 'worker' },
+  ],
+  runner: [
+    async ({ machines, book, current }, use, { file, project }) => {
+      if (current.file !== file) {
+        await current.runner?.stop();
+        current.runner = await BookRunner.start({ machines, book, sites: join(project.outputDir, 'sites') });
+        current.file = file;
+      }
+      await use(current.runner!);
+    },
+    { timeout: 600_000 },
   ],
   /** Errors of scripts and refusals of the policy, which a reader would not see but a test must. */
   complaints: [

@@ -77,7 +77,7 @@ test('what a component calls its version is the version of the module that is bu
   for (const { name, version, folder, go } of loadComponents()) {
     if (!go || OURS.includes(name)) continue;
     const goMod = readFileSync(join(folder, 'go.mod'), 'utf8');
-    const programs = Object.values({ ...go.tests, ...go.programs });
+    const programs = go.upstream ? [go.upstream] : Object.values({ ...go.tests, ...go.programs });
     for (const program of BUNDLES.includes(name) ? programs.slice(0, 1) : programs)
       assert.equal(owningModule(goMod, program)?.version.replace('+incompatible', ''), version, program);
     for (const stamp of Object.values(go.stamps))

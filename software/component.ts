@@ -9,6 +9,8 @@ import { KfsError } from '../base/errors.ts';
 const go = z.strictObject({
   /** File name → import path of its main package. */
   programs: z.record(z.string(), z.string()).default({}),
+  /** The module that has the component's version, if the main package is our own. */
+  upstream: z.string().optional(),
   /** File name → import path of a package whose tests are made a program (`go test -c`). */
   tests: z.record(z.string(), z.string()).optional(),
   /** File name → a file of a module that go.mod pins, taken as it is. A directory becomes a tar archive. */

@@ -36,7 +36,10 @@ export async function outdated(components: Component[], builder: Builder): Promi
 /** Without the v; undefined for what is no module of others. */
 async function newestModule(component: Component, builder: Builder): Promise<string | undefined> {
   const [program = ''] = Object.values({ ...component.go?.programs, ...component.go?.tests });
-  const module = owningModule(readFileSync(join(component.folder, 'go.mod'), 'utf8'), program);
+  const module = owningModule(
+    readFileSync(join(component.folder, 'go.mod'), 'utf8'),
+    component.go?.upstream ?? program,
+  );
   if (!module) return undefined;
   const what = `looking for newer versions of ${component.name}`;
   const asked = await runWithGo(

@@ -4,4 +4,5 @@ licence: Apache-2.0
 home: https://coredns.io
 go:
   programs:
-    coredns: github.com/coredns/coredns
+    coredns: kfs.local/software/coredns
+  upstream: github.com/coredns/coredns

@@ -4,6 +4,7 @@ licence: Apache-2.0
 home: https://distribution.github.io/distribution
 go:
   programs:
-    registry: github.com/distribution/distribution/v3/cmd/registry
+    registry: kfs.local/software/registry
+  upstream: github.com/distribution/distribution/v3
   stamps:
     github.com/distribution/distribution/v3/version.version: v3.1.2

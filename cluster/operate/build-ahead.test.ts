@@ -9,11 +9,11 @@ import type { Runner } from '../../runner/run/runner.ts';
 import { statePaths } from '../../runner/state.ts';
 import { loadComponents } from '../../software/component.ts';
 import { builtWith, idOf, manifest } from '../testing/book.ts';
-import { ALL, testPlan } from '../testing/plan.ts';
+import { lab } from '../testing/plan.ts';
 import { Simulation } from '../testing/simulation.ts';
 import { buildAhead } from './build-ahead.ts';
 
-const plan = testPlan(ALL);
+const plan = lab();
 const parts = manifest.steps.filter(({ unless }) => unless === 'software');
 const paths = statePaths(tempFolder());
 
@@ -35,7 +35,10 @@ test('the first pod waits for no CSI driver, and a longer route still pushes its
   const cluster = await builtWith(plan, { route: 'see-it-work' });
   assert.deepEqual(buildsIn(cluster), ['etcd-build', 'base-build', 'control-build', 'node-build']);
   await cluster.run({ what: [], route: 'home-server', to: 'storage-provisioner' });
-  assert.deepEqual([buildsIn(cluster).slice(4), cluster.refusals], [['software-build', 'storage-build'], []]);
+  assert.deepEqual(
+    [buildsIn(cluster).slice(4), cluster.refusals],
+    [['software-build', 'storage-build'], []],
+  );
 });
 
 /** Tells `buildAhead` of each step that a test runs, and notes the builds, which last until `finish` is called. */
@@ -46,6 +49,7 @@ function watched(route: string) {
   let tell: (event: object) => void;
   const runner = {
     manifest: () => manifest,
+    plan: () => plan,
     cells: () => cluster.core.cells().all(),
     subscribe: (listener: typeof tell) => (tell = listener),
   } as unknown as Runner;
@@ -67,7 +71,7 @@ function watched(route: string) {
 }
 
 test("the builds run ahead in the book's order, and give way to a chapter's own step", async () => {
-  const { builds, runTo, finish, begun } = watched('see-it-work');
+  const { builds, runTo, finish, begun } = watched('core');
   await runTo('os-install');
   assert.deepEqual(begun(), []);
   await runTo('etcd-build');
@@ -84,8 +88,15 @@ test("the builds run ahead in the book's order, and give way to a chapter's own 
   assert.deepEqual(begun().slice(2), ['kubernetes', 'cni-plugins']);
 });
 
-test('a build that fails is left to its step', async () => {
+test("the lab's route builds from its first step on", async () => {
   const { runTo, finish, begun } = watched('see-it-work');
+  await runTo('tools');
+  await finish(true);
+  assert.deepEqual(begun(), ['etcd', 'containerd']);
+});
+
+test('a build that fails is left to its step', async () => {
+  const { runTo, finish, begun } = watched('core');
   await runTo('etcd-build');
   await finish(false);
   await runTo('etcd-start');

@@ -54,12 +54,12 @@ routes:
        one-machine/operating-system, one-machine/os-config, one-machine/etcd, one-machine/etcd-data,
        one-machine/base-containers, one-machine/base-registry, one-machine/control-plane, one-machine/control-access, one-machine/control-managers,
        one-machine/node, one-machine/node-joining, one-machine/node-pod-network, one-machine/node-kubelet,
-       one-machine/node-services, one-machine/node-proof, one-machine/node-exercises]
+       one-machine/node-services, one-machine/node-proof, one-machine/node-policies, one-machine/node-exercises]
     ending: &trace
       { title: Trace your cluster, page: overview/how-kubernetes-works, anchor: trace-your-own-cluster, command: kfs trace }
   - name: see-it-work
     title: See it work
-    about: The lab builds a cluster on this computer, and you trace a `kubectl apply` through it. The first time, building the software adds up to 25 minutes.
+    about: The lab builds a cluster on this computer, and you trace a `kubectl apply` through it. It ends before the network policies. The first time, building the software adds up to 25 minutes.
     has: [one-machine]
     without: [one-machine/software, one-machine/ceph]
     to: node-by-name
@@ -237,12 +237,12 @@ parts:
           - slug: node-services
             title: Services and cluster DNS
             ends: Services have ClusterIPs, and cluster DNS resolves their names.
-          - slug: node-policies
-            title: Network policies and metrics
-            ends: NetworkPolicies are enforced, and metrics arrive from the node.
           - slug: node-proof
             title: Your first Deployment
             ends: A Deployment with two replicas responds by name, and replaces a deleted pod.
+          - slug: node-policies
+            title: Network policies and metrics
+            ends: NetworkPolicies are enforced, and metrics arrive from the node.
           - slug: node-network-depth
             title: The network in depth
             ends: You know the limits of NodePorts and network policies.

@@ -184,6 +184,14 @@ test('the shortest route goes on as far as a field of the plan needs, and no fur
   assert.deepEqual([cluster.refusals, open, stepsIn(cluster.ran).filter(teaches)], [[], [], []]);
 });
 
+test('the shortest route ends before the network policies only in the lab', async () => {
+  const route = { what: [], route: 'see-it-work' };
+  const protections = async (plan: Plan) =>
+    stepsIn((await builtWith(plan, route)).ran).flatMap(({ id }) => (id.endsWith('-policies') ? [id] : []));
+  assert.deepEqual(await protections(lab()), []);
+  assert.deepEqual(await protections(testPlan(ALL)), ['node-policies', 'node-default-policies']);
+});
+
 test("a plan without the lessons' sites runs nothing that needs them, and no lesson commits", async () => {
   const ranUnder = async (plan: Plan) => {
     const cluster = new Simulation(manifest, plan);

@@ -13,7 +13,7 @@ type Contents = Pick<Manifest, 'parts' | 'chapters' | 'steps'>;
 export const isFeature = (step: Step): boolean =>
   step.when !== undefined && step.kind !== 'show' && !step.asked && !leavesOut('route', step);
 
-const isRequired = (step: Step): boolean => step.kind !== 'show' && !leavesOut('route', step);
+export const isRequired = (step: Step): boolean => step.kind !== 'show' && !leavesOut('route', step);
 
 export function routeOf(written: NonNullable<Settings['routes']>[number], book: Contents): Route {
   const { name, title, about, lab, has, without, lessons, needs, to, ending, allow = '' } = written;

@@ -35,10 +35,7 @@ test('the first pod waits for no CSI driver, and a longer route still pushes its
   const cluster = await builtWith(plan, { route: 'see-it-work' });
   assert.deepEqual(buildsIn(cluster), ['etcd-build', 'base-build', 'control-build', 'node-build']);
   await cluster.run({ what: [], route: 'home-server', to: 'storage-provisioner' });
-  assert.deepEqual(
-    [buildsIn(cluster).slice(4), cluster.refusals],
-    [['software-build', 'storage-build'], []],
-  );
+  assert.deepEqual([buildsIn(cluster).slice(4), cluster.refusals], [['software-build', 'storage-build'], []]);
 });
 
 /** Tells `buildAhead` of each step that a test runs, and notes the builds, which last until `finish` is called. */

@@ -75,7 +75,7 @@ async function waitsOf(checkout: string) {
       await (await fetch(url)).text();
     });
     await page.goto(url.href);
-    await page.request.get(`${url.origin}/pagefind/pagefind.js`);
+    await page.request.get(`${url.origin}/pagefind/pagefind.js`, { timeout: 0 });
     const file = join(book, 'content', 'docs', 'one-machine', 'etcd.mdx');
     const text = readFileSync(file, 'utf8');
     const edits = [];

@@ -10,7 +10,7 @@ import { slugOfFile } from '../book/slug.ts';
 import type { RenderedPage, Renderer } from './renderer.ts';
 import { keepSite, keptSite } from './site-cache.ts';
 import { editedFiles, readSources, type SitePlaces, type Sources } from './site-sources.ts';
-import { type ServeOr, sendPage, servePages, serveSite } from './static.ts';
+import { type Serve, type ServeOr, sendPage, servePages, serveSite } from './static.ts';
 
 export interface LiveSiteOptions extends SitePlaces {
   /** Folder of the pages' files. */
@@ -69,13 +69,27 @@ export class LiveSite {
     return showing;
   }
 
-  readonly serve = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+  readonly serve: Serve = (request, response) => {
     const ahead = this.#ahead;
-    const fromWhole = (otherwise?: () => void) =>
-      this.#whole ? this.#whole(request, response, otherwise) : otherwise?.();
+    if (!ahead) return this.#whole?.(request, response);
+    // Scripts and styles don't wait for the renderer, which may be busy with another page.
+    const render = () => void this.#serveRendered(ahead, request, response).catch(() => response.destroy());
+    ahead.assets(request, response, render);
+  };
+
+  async close(): Promise<void> {
+    this.#stop.abort();
+    clearTimeout(this.#idle);
+    await this.#showing;
+    await this.#running?.renderer.close();
+    await this.#running?.written;
+  }
+
+  async #serveRendered(ahead: Running, request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const fromWhole = (otherwise: () => void) =>
+      this.#whole ? this.#whole(request, response, otherwise) : otherwise();
     const refuse = (status: number, body: string) =>
       sendPage(request, response, { type: 'text/plain; charset=utf-8', body: `${body}\n` }, status);
-    if (!ahead) return fromWhole();
     const path = pathOf(request);
     try {
       const page = path && (await this.#page(ahead, path));
@@ -85,18 +99,8 @@ export class LiveSite {
       return good ? sendPage(request, response, good) : fromWhole(() => refuse(500, formatError(error)));
     }
     // The search index and optimized images are written last.
-    const later = () =>
-      void this.#written().then(() => (this.#whole ? fromWhole() : refuse(404, 'Not found')));
-    if (this.#ahead) this.#ahead.assets(request, response, () => fromWhole(later));
-    else fromWhole();
-  };
-
-  async close(): Promise<void> {
-    this.#stop.abort();
-    clearTimeout(this.#idle);
-    await this.#showing;
-    await this.#running?.renderer.close();
-    await this.#running?.written;
+    const later = () => (this.#whole ? this.#whole(request, response) : refuse(404, 'Not found'));
+    fromWhole(() => void this.#written().then(later));
   }
 
   async #show(sources: Sources, building: () => void): Promise<string[]> {

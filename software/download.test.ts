@@ -22,14 +22,17 @@ const bytes = randomBytes(5000);
 /** Each request gets the next 1000 bytes, except those whose number is in `failing`. */
 async function downloadInPieces(t: TestContext, failing: number[]): Promise<void> {
   let requests = 0;
+  let cut = () => {};
   const url = await serve(t, (request, response) => {
     if (failing.includes(++requests)) return void response.writeHead(503).end();
     const rest = bytes.subarray(Number(request.headers.range?.match(/\d+/)?.[0] ?? 0));
     response.writeHead(request.headers.range ? 206 : 200, { 'content-length': rest.length });
-    response.write(rest.subarray(0, 1000), () => setTimeout(() => request.socket.end(), 50));
+    response.write(rest.subarray(0, 1000));
+    cut = () => void request.socket.end();
   });
   const file = join(testFolder(t), 'file');
-  await download(url, hash('sha256', bytes), file, { pauseMs: 1 });
+  // fetch discards the bytes that nobody has read when the connection ends.
+  await download(url, hash('sha256', bytes), file, { pauseMs: 1, onBytes: () => cut() });
   assert.ok(readFileSync(file).equals(bytes));
 }
 

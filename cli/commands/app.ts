@@ -17,6 +17,7 @@ import { interruptible } from '../terminal/interruptible.ts';
 import { prompt } from '../terminal/prompt.ts';
 import { printResult } from '../terminal/result.ts';
 import { showSeries } from '../terminal/series.ts';
+import { whole } from '../values.ts';
 import { namespaceName } from './restore/undo-session.ts';
 
 const ADD = `
@@ -43,11 +44,6 @@ const appName = matching(
 const imageName = matching(/^\w[\w.:/@-]*\w$/, 'Write a name such as docker.io/library/nginx:1.29.');
 const mountPath = matching(/^(\/[\w.-]+)+\/?$/, 'Write an absolute path, such as /data.');
 
-function portNumber(text: string): number {
-  if (/^[1-9]\d*$/.test(text) && Number(text) < 65536) return Number(text);
-  throw new InvalidArgumentError('Write a number from 1 to 65535.');
-}
-
 export function register(cli: Command): void {
   const app = cli.command('app');
   app
@@ -55,7 +51,7 @@ export function register(cli: Command): void {
     .description("give an application its namespace, its site, Flux's rights, and its manifests")
     .argument('<name>', 'of the application, its namespace, and its site', appName)
     .option('--image <name>', "the container's image", imageName)
-    .option('--port <number>', 'the port on which it serves HTTP (default: 8080)', portNumber)
+    .option('--port <number>', 'the port on which it serves HTTP (default: 8080)', whole(1, 65535))
     .addOption(new Option('--volume [path]', 'mount a volume there').preset('/data').argParser(mountPath))
     .option('--database', 'add PostgreSQL, with its address and password in DATABASE_URL')
     .option('--root', "run as the image's own user, even if that is root (default: the user 65534)")
@@ -128,7 +124,11 @@ const remove = (name: string, yes: boolean, context: Globals): Promise<void> =>
         ...claims.filter(({ inTrash }) => inTrash).map(claim => `  the volume ${claim.name}`),
         ...claims
           .filter(({ inTrash }) => !inTrash)
-          .map(claim => `It does NOT keep the volume ${claim.name}.`),
+          .map(({ name, retained }) =>
+            retained
+              ? `The volume ${name} stays, as a released PersistentVolume.`
+              : `It does NOT keep the volume ${name}.`,
+          ),
       ].join('\n'),
     );
     if (!yes) await confirm(name, context);

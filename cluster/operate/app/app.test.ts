@@ -104,9 +104,13 @@ test('removing deletes the namespace last, and only after Flux has let go of it'
   const { log, open, stale, planText } = clusterOf(t);
   const { folder } = await addApp(open(), 'pantry', WANTED);
   let isPushed = false;
+  const items = ['block', 'block-kept', 'nas'].map(name => ({
+    metadata: { name },
+    spec: { storageClassName: name },
+  }));
   const kubectl = async (words: string[]) => {
     if (words[0] !== 'get') return String(log.push(words.slice(0, 2).join(' ')));
-    if (words[1] === 'pvc') return '{ "items": [] }';
+    if (words[1] === 'pvc') return JSON.stringify({ items });
     return isPushed && log.includes('gitops sync')
       ? 'pantry-2_a__Service'
       : 'pantry_db_postgresql.cnpg.io_Cluster';
@@ -122,6 +126,11 @@ test('removing deletes the namespace last, and only after Flux has let go of it'
   assert.match(planText(), /pantry/);
 
   isPushed = true;
+  assert.deepEqual((await planRemoval(open(), kubectl, 'pantry')).claims, [
+    { name: 'block', inTrash: true, retained: false },
+    { name: 'block-kept', inTrash: false, retained: true },
+    { name: 'nas', inTrash: false, retained: false },
+  ]);
   assert.equal(await remove(), undefined);
   assert.match(
     log.join(),
@@ -148,6 +157,7 @@ test('pods without a volume spread over the machines, and a volume has one write
     [Deployment.replicas, Deployment.strategy.type, PersistentVolumeClaim.accessModes, Cluster.instances],
     [1, 'Recreate', ['ReadWriteOncePod'], 3],
   );
+  assert.equal(Cluster.affinity.podAntiAffinityType, 'required');
   assert.equal(Deployment.template.spec.tolerations[0].tolerationSeconds, 10);
   const alone = specs(ONE, { database: 'pg', root: true });
   assert.deepEqual(

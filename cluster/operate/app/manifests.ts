@@ -117,7 +117,12 @@ ${head('networking.k8s.io/v1', 'NetworkPolicy')}
   imageName: ${database}
   storage: { storageClass: block, size: 4Gi }
   smartShutdownTimeout: 0
-  affinity:
+  affinity:${only(
+    nodes >= 3,
+    `
+    # Two instances never share a machine, so the next failure, too, takes only one.
+    podAntiAffinityType: required`,
+  )}
     tolerations:
       - ${LEAVES_EARLY}`;
 

@@ -15,6 +15,7 @@ const claim = z
   .transform(({ metadata, spec }) => ({
     name: metadata.name,
     inTrash: ['block', 'shared'].includes(spec.storageClassName),
+    retained: spec.storageClassName === 'block-kept',
   }));
 
 /** Changes nothing until `run` is called. */

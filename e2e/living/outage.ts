@@ -1,5 +1,5 @@
 /**
- * Cuts the power of the machine that has an application, its database's primary, the operator, and the CSI sidecars.
+ * Cuts the power of the machine that has an application, its database's primary, the leading operator, and the CSI sidecars.
  * The lab needs three machines, CloudNativePG, and GitOps.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -11,7 +11,7 @@ import { type Commit, longestPause, lostCommits, parseCommits } from './acknowle
 const APP = 'larder';
 const INSTANCES = 3;
 
-/** Each has one pod, which must move before the application can write again. */
+/** The machine that fails has a pod of each. */
 const DEPLOYMENTS = [
   [APP, APP],
   ['cnpg-system', 'cnpg-controller-manager'],
@@ -92,15 +92,24 @@ async function instancesOf(lab: BookLab) {
   return podsIn(lab, APP, '--selector=cnpg.io/podRole=instance');
 }
 
-/** The pods of `DEPLOYMENTS` that aren't on this node. */
+/** One pod of each of the `DEPLOYMENTS` that has none on this node. */
 async function strays(lab: BookLab, node: string) {
   const found = [];
   for (const [namespace, deployment] of DEPLOYMENTS) {
     const pods = (await podsIn(lab, namespace)).filter(({ name }) => name.startsWith(`${deployment}-`));
     if (pods.length === 0) throw new Error(`${namespace}/${deployment} has no pod`);
-    found.push(...pods.filter(pod => pod.node !== node).map(({ name }) => ({ namespace, name })));
+    if (pods.every(pod => pod.node !== node)) found.push({ namespace, name: pods[0]!.name });
   }
   return found;
+}
+
+/** Rejects while no pod has the operator's lease. */
+async function leadingOperator(lab: BookLab) {
+  const identity = '--output=jsonpath={.items[*].spec.holderIdentity}';
+  const holder = await lab.kubectl('get', 'leases', '--namespace=cnpg-system', identity);
+  const pod = (await podsIn(lab, 'cnpg-system')).find(({ name }) => holder.startsWith(`${name}_`));
+  if (!pod) throw new Error(`the operator's lease belongs to no pod: ${holder}`);
+  return pod;
 }
 
 async function nodeOfPrimary(lab: BookLab): Promise<string> {
@@ -129,13 +138,21 @@ export async function gather(lab: BookLab): Promise<void> {
   } finally {
     await lab.kubectl('uncordon', ...others);
   }
+  const leads = async () => {
+    const leader = await leadingOperator(lab);
+    if (leader.node === node) return;
+    await lab.kubectl('delete', 'pod', leader.name, '--namespace=cnpg-system');
+    throw new Error(`the operator leads from ${leader.node}`);
+  };
+  await until(leads, lab.signal, SETTLING);
   await settles(lab);
 }
 
 /** The machine stays off until the application has taken writes again. Then it returns, and all instances must have them. */
 export async function outlivesItsMachine(lab: BookLab): Promise<string[]> {
   const node = await nodeOfPrimary(lab);
-  const elsewhere = await strays(lab, node);
+  const leader = await leadingOperator(lab);
+  const elsewhere = [...(await strays(lab, node)), ...(leader.node === node ? [] : [leader])];
   if (elsewhere.length > 0) return elsewhere.map(({ name }) => `${name} isn't on ${node}`);
   const commits = await whileOff(lab, node);
   const text = `${node} lost its power. Writes paused for ${Math.round(longestPause(commits))} s.\n`;

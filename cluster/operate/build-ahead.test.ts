@@ -31,11 +31,14 @@ test('after the whole build, no chapter builds', async () => {
   assert.deepEqual([buildsIn(cluster), cluster.refusals], [['software-build'], []]);
 });
 
-test('the first pod waits for no CSI driver, and a longer route still pushes its images', async () => {
+test('the first pod waits for no add-on and no CSI driver, and a longer route still pushes their images', async () => {
   const cluster = await builtWith(plan, { route: 'see-it-work' });
   assert.deepEqual(buildsIn(cluster), ['etcd-build', 'base-build', 'control-build', 'node-build']);
   await cluster.run({ what: [], route: 'home-server', to: 'storage-provisioner' });
-  assert.deepEqual([buildsIn(cluster).slice(4), cluster.refusals], [['software-build', 'storage-build'], []]);
+  assert.deepEqual(
+    [buildsIn(cluster).slice(4), cluster.refusals],
+    [['software-build', 'node-addons-build', 'storage-build'], []],
+  );
 });
 
 /** Tells `buildAhead` of each step that a test runs, and notes the builds, which last until `finish` is called. */
@@ -82,7 +85,7 @@ test("the builds run ahead in the book's order, and give way to a chapter's own 
   );
   await finish(true);
   await finish(true);
-  assert.deepEqual(begun().slice(2), ['kubernetes', 'cni-plugins']);
+  assert.deepEqual(begun().slice(2), ['kubernetes', 'cni-plugins', 'kube-network-policies']);
 });
 
 test("the lab's route builds from its first step on", async () => {

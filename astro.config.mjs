@@ -123,6 +123,8 @@ export default defineConfig({
     ...(deferred ? [resident({ site, book: read, memory, deferred, glossary, take })] : []),
   ],
   vite: {
+    // For the same reason as `KEEP_LINKS` in runner/publish/build-site.ts.
+    resolve: { preserveSymlinks: true },
     // As a constant, it keeps the cluster's code out of other books' scripts.
     define: { 'import.meta.env.KFS_CLUSTER': JSON.stringify(isCluster) },
     plugins: [book.plugin, waysModule(ways), bookImports(site)],

@@ -1,9 +1,9 @@
 /** Installed by npm into an empty folder, from the packed package and from a git URL: the first chapter runs there. */
 
 import assert from 'node:assert/strict';
-import { mkdirSync, readdirSync, statSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, test } from 'node:test';
+import { after, describe, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { tempFolder } from '../base/testing/temp-folder.ts';
@@ -14,11 +14,14 @@ import { firstLine } from './support/first-line.ts';
 const PATIENCE = { timeout: 40 * 60_000 };
 const CHAPTER = 'before/how-to-read';
 const folder = tempFolder();
+/** As with a global installation, the cache and the packages have no directory in common. */
+const cache = mkdtempDisposableSync('/var/tmp/kfs-cache-');
+after(() => cache.remove());
 
 /** A reader's: neither the folders nor the settings of whoever runs this test. */
 const env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(KFS|npm)_/i.test(name))),
-  XDG_CACHE_HOME: join(folder, 'cache'),
+  XDG_CACHE_HOME: cache.path,
   XDG_DATA_HOME: join(folder, 'data'),
 };
 const state = join(folder, 'data', 'kfs');

@@ -59,7 +59,7 @@ routes:
       { title: Trace your cluster, page: overview/how-kubernetes-works, anchor: trace-your-own-cluster, command: kfs trace }
   - name: see-it-work
     title: See it work
-    about: The lab builds a cluster on this computer, and you trace a `kubectl apply` through it. It ends before the network policies. The first time, building the software adds up to 25 minutes.
+    about: The lab builds a cluster on this computer, and you trace a `kubectl apply` through it. It ends before the network policies. The first time, building the software adds up to 40 minutes.
     has: [one-machine]
     without: [one-machine/software, one-machine/ceph]
     to: node-by-name

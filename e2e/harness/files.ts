@@ -59,6 +59,7 @@ const NAMED = {
     'e2e/living/gitops-status.test.ts',
     'e2e/living/pod-routes.test.ts',
     'e2e/living/workstation.test.ts',
+    'e2e/living/restore-file.test.ts',
     'e2e/living/restore-ready.test.ts',
     'e2e/living/registry-crane.test.ts',
     'e2e/living/shutdown.test.ts',

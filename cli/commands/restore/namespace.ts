@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { KfsError } from '../../../base/errors.ts';
+import { count } from '../../../base/words.ts';
 import { backupsOver } from '../../../cluster/operate/undo/backups.ts';
 import {
   assertPossible,
@@ -100,7 +101,7 @@ function planText(name: string, { source, wanted, missing, volumes, losses, othe
   return [
     `\n${name} as it was at ${utc(source.time)}:\n`,
     table([...volumes.map(volume => [`  PVC ${volume.name}`, originText(volume)]), ...kinds]),
-    existing > 0 ? `${existing} objects exist already, and stay as they are.\n` : '',
+    existing > 0 ? `${count(existing, 'existing object')} won't change.\n` : '',
     ...losses.map(loss => `Not restored: ${loss}.\n`),
     ...others.map(
       other =>

@@ -18,7 +18,7 @@ const DEPLOYMENTS = [
   ['storage', 'sidecars'],
 ] as const;
 
-/** The book gives 5½ minutes. */
+/** On saturated processors, it takes several times as long as the book says. */
 const OUTAGE_LIMIT_MS = 12 * 60_000;
 /** After a machine's start, Ceph can warn of slow heartbeats for 15 minutes. */
 const SETTLING = { timeout: 20 * 60_000, pause: 20_000 };

@@ -341,3 +341,18 @@ test('comparing a binary neither fills the page cache nor empties it', async t =
   assert.deepEqual((await cluster.explain()).findings, {});
   assert.equal(await cached(), 0);
 });
+
+test('a migration is a reason for a file only on a cluster that has run what it undoes', async t => {
+  const migration = step('move', writes('/etc/moved', 'new\n'), 'on="first" undoes="old"');
+  for (const [ran, expected] of [
+    [[], ['/etc/moved']],
+    [['old'], []],
+  ] as const) {
+    const cluster = new TestCluster(t);
+    await cluster.edition([step('old', 'true')]);
+    cluster.ran([...ran]);
+    await cluster.edition([migration.replace('step=', 'event=')]);
+    cluster.root.write('/etc/moved', 'new\n');
+    assert.deepEqual(Object.keys((await cluster.explain()).findings), expected);
+  }
+});

@@ -1,7 +1,8 @@
 /** Each step as it stands today, and as it was when it ran. Every edition's journal has kept the text and the variables. */
 
 import type { Manifest, Step } from '../../../runner/book/manifest.ts';
-import type { JournalView } from '../../../runner/journal/journal.ts';
+import type { JournalView, Recorded } from '../../../runner/journal/journal.ts';
+import { hasNothingToUndo } from '../../../runner/run/cells/derive.ts';
 import { History, identityByName, type RunRecord } from '../../../runner/run/cells/history.ts';
 import { hostOf, subjectsOfStep } from '../../../runner/run/cells/subjects.ts';
 import { environmentOf } from '../../../runner/run/environment.ts';
@@ -38,7 +39,10 @@ export function versionsFor(
   const locations = Object.fromEntries(LOCATIONS.map(name => [name, environment[name] ?? '']));
   const mayTouch = (step: Step, subject: string) =>
     !step.exercise && (subject === machine || (step.on === 'workstation' && /\bssh\b/.test(step.text)));
-  const today = manifest.steps.flatMap(step =>
+  const events = [...journal.events()];
+  const history = new History(events);
+  const applying = manifest.steps.filter(step => !hasNothingToUndo(step, history));
+  const today = applying.flatMap(step =>
     subjectsOfStep(step, plan)
       .filter(subject => mayTouch(step, subject))
       .map(subject => ({
@@ -53,7 +57,7 @@ export function versionsFor(
       })),
   );
   const earlier = new Map<string, Version>();
-  for (const [order, { started, bootId, finished }] of runsIn(journal).entries()) {
+  for (const [order, { started, bootId, finished }] of runsIn(events, history).entries()) {
     const { digest, inputs, subject, at } = started;
     const step = journal.text(digest) as Step | undefined;
     // Steps with the same text share a digest, and the journal keeps only one of them.
@@ -74,9 +78,7 @@ export function versionsFor(
 }
 
 /** In their order, without those on an installation that has since been replaced. */
-function runsIn(journal: JournalView): RunRecord[] {
-  const events = [...journal.events()];
-  const history = new History(events);
+function runsIn(events: Recorded[], history: History): RunRecord[] {
   return events
     .flatMap(({ event }) =>
       event.type === 'run.started' && event.mode !== 'check' ? [history.run(event.run)!] : [],

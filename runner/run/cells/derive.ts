@@ -38,6 +38,9 @@ const WITHOUT_EXAMPLES = 'you have removed the examples';
 const REBUILT = 'this cluster comes from a backup';
 const ONLY_ASKED = 'it runs only by its name, or by the command on its page';
 
+export const hasNothingToUndo = ({ undoes }: Step, history: History): boolean =>
+  undoes?.every(id => !history.hasRun(id)) ?? false;
+
 /** Derives lazily and remembers; make a new one after each event. */
 export class Cells {
   readonly #sources: Sources;
@@ -76,7 +79,7 @@ export class Cells {
 
   /** Why the step is left out everywhere; undefined if it isn't. */
   skipped(step: Step): string | undefined {
-    if (step.undoes?.every(id => !this.#sources.history.hasRun(id))) return NOTHING_TO_UNDO;
+    if (hasNothingToUndo(step, this.#sources.history)) return NOTHING_TO_UNDO;
     return this.barred(step) ?? (step.asked ? ONLY_ASKED : undefined);
   }
 

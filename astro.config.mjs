@@ -16,6 +16,7 @@ import { bookImports } from './components/site/book-imports.ts';
 import { bookModule, waysModule } from './components/site/book-module.ts';
 import { clusterPages } from './components/site/cluster-pages.ts';
 import { defaultFiles } from './components/site/default-files.ts';
+import { farComponents } from './components/site/far-components.ts';
 import { inlineCode } from './components/site/inline-code.ts';
 import { notFoundPage } from './components/site/not-found.ts';
 import { normalBase, siteSettings } from './components/site/settings.ts';
@@ -123,11 +124,9 @@ export default defineConfig({
     ...(deferred ? [resident({ site, book: read, memory, deferred, glossary, take })] : []),
   ],
   vite: {
-    // For the same reason as `KEEP_LINKS` in runner/publish/build-site.ts.
-    resolve: { preserveSymlinks: true },
     // As a constant, it keeps the cluster's code out of other books' scripts.
     define: { 'import.meta.env.KFS_CLUSTER': JSON.stringify(isCluster) },
-    plugins: [book.plugin, waysModule(ways), bookImports(site)],
+    plugins: [book.plugin, waysModule(ways), bookImports(site), farComponents()],
     build: {
       rolldownOptions: {
         onLog(level, log, handler) {

@@ -31,8 +31,6 @@ export interface BuildOptions {
 }
 
 const ASTRO = join(CHECKOUT, 'node_modules', 'astro', 'bin', 'astro.mjs');
-/** Where npm has installed us, the packages are links. Astro loses a file whose real path has no directory in common with ours. */
-const KEEP_LINKS = ['--preserve-symlinks', '--preserve-symlinks-main'];
 const CACHE = join(CHECKOUT, 'node_modules', '.cache', 'kfs-site');
 
 /**
@@ -72,7 +70,7 @@ export async function startAstro(
 ) {
   // A start that finds the site in the cache doesn't need execa.
   const { execa } = await import('execa');
-  const child = execa(process.execPath, [...KEEP_LINKS, ASTRO, 'build'], {
+  const child = execa(process.execPath, [ASTRO, 'build'], {
     cwd: CHECKOUT,
     env: {
       ASTRO_TELEMETRY_DISABLED: '1',

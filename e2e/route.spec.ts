@@ -59,6 +59,25 @@ test('a tick is done by you, in each tab, after a reload, on the cover, and on a
   await expect(tick(page)).not.toBeChecked();
 });
 
+test("opening a page doesn't write the ticks, which another tab may be changing", async ({
+  page,
+  runner,
+}) => {
+  await follow(page, runner.origin);
+  await tick(page).check();
+  await page.addInitScript(() => {
+    const { setItem } = Storage.prototype;
+    Storage.prototype.setItem = function (key, value) {
+      setItem.call(sessionStorage, 'written', `${sessionStorage.getItem('written')} ${key}=${value}`);
+      setItem.call(this, key, value);
+    };
+  });
+  await next(page).click();
+  const written = () => page.evaluate(() => sessionStorage.getItem('written'));
+  await expect.poll(written).toContain('last');
+  expect(await written()).not.toContain('done');
+});
+
 test('Begin chooses the first route, and the cover then continues at the last page', async ({
   page,
   runner,
@@ -76,8 +95,12 @@ test('Begin chooses the first route, and the cover then continues at the last pa
 
 test('damaged or full storage leaves a plain book', async ({ page, runner }) => {
   await page.goto(`${runner.origin}/basics/files/`);
-  for (const text of ['{"route":', 'null', '{"route":"gone","done":7}']) {
-    await page.evaluate(text => localStorage.setItem('kfs.reader:/', text), text);
+  for (const text of ['["basics', 'null', '"gone"', '7']) {
+    for (const name of ['route', 'last', 'done'])
+      await page.evaluate(({ key, text }) => localStorage.setItem(key, text), {
+        key: `kfs.reader:/:${name}`,
+        text,
+      });
     await page.reload();
     await expect(tick(page)).not.toBeChecked();
     await expect(next(page)).toHaveAttribute('href', '/basics/trouble/');

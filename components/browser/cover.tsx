@@ -17,7 +17,7 @@ function progress() {
     return { ...next, words: `Progress: ${standingSentence(store.value, now)}`, more: '/progress/' };
   }
   const done = ticked(stops.value);
-  if (done === 0 && !saved.value.last) return undefined;
+  if (done === 0 && !stops.value.some(({ slug }) => slug === saved.value.last)) return undefined;
   const [next, more] = [nextStop(), BASE + ways.chooser];
   return {
     href: next ? BASE + next.path : more,

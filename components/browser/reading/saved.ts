@@ -13,13 +13,18 @@ export const BASE = import.meta.env.BASE_URL.replace(/\/*$/, '/');
 /** Several books may share an origin. */
 const KEY = `kfs.reader:${BASE}`;
 
-function read(): Saved {
+/** Each field has its own key. Tabs don't take turns, so one that only opens a page must not write the ticks. */
+function field(name: keyof Saved) {
   try {
-    const { route, last, done } = JSON.parse(localStorage.getItem(KEY) ?? '{}');
-    return { route, last, done: Array.isArray(done) ? done : [] };
+    return JSON.parse(localStorage.getItem(`${KEY}:${name}`) ?? 'null') ?? undefined;
   } catch {
-    return { done: [] };
+    return undefined;
   }
+}
+
+function read(): Saved {
+  const done = field('done');
+  return { route: field('route'), last: field('last'), done: Array.isArray(done) ? done : [] };
 }
 
 export const saved = signal(read());
@@ -28,9 +33,12 @@ export const saved = signal(read());
 export const canSave = signal(true);
 
 export function save(change: (now: Saved) => Partial<Saved>): void {
-  const now = read();
+  const changed = Object.entries(change(read()));
   try {
-    localStorage.setItem(KEY, JSON.stringify({ ...now, ...change(now) }));
+    // Even without a change, this shows whether the storage takes anything.
+    localStorage.setItem(KEY, 'saved');
+    for (const [name, value] of changed)
+      localStorage.setItem(`${KEY}:${name}`, JSON.stringify(value ?? null));
   } catch {
     canSave.value = false;
   }

@@ -77,15 +77,12 @@ const LINT: Part[] = [
   },
 ];
 
-const files = (name: keyof typeof FILES, scope: Suite['scope'], about: string, more: Partial<Part> = {}) =>
+const files = (name: keyof typeof FILES, scope: Suite['scope'], about: string, more: Partial<Suite> = {}) =>
   unitSuite({ name, scope, about, ...more }, FILES[name]);
 
 const INTEGRATION: Part[] = [
   files('builder', 'lab', "the builder, the stick that it makes, and the CSI driver's Go tests"),
   files('images', 'lab', 'images of containers: the same bytes give the same image'),
-  files('living', 'lab', "the book's backup and alert scripts, with restic and ntfy but without machines", {
-    needs: [...NAMESPACES, ...WORKSTATION, ...SSH],
-  }),
   files('host', 'lab', "tests with the host's apt, sudo, and Go", { needs: [...SSH, SUDO, GO] }),
   files('installed', 'lab', 'installed by npm, packed and from git, outside the checkout'),
   files('site', 'lab', 'the static site and the PDF', { needs: [CHROMIUM, POPPLER] }),
@@ -134,6 +131,10 @@ export const SUITES: Suite[] = [
   labBuildSuite,
   labEtcdSuite,
   bareSuite,
+  files('living', 'lab', "the book's backup and alert scripts, with restic and ntfy but without machines", {
+    needs: [...NAMESPACES, ...WORKSTATION, ...SSH],
+    beside: true,
+  }),
   suiteOf(
     {
       name: 'integration',

@@ -9,6 +9,7 @@ import { ONE, replaced } from '../../cluster/plan/testing/plans.ts';
 import { assertFails, kfsIn, ownBook, served } from '../../cluster/testing/kfs.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { fence } from '../../runner/book/testing/books.ts';
+import { expand } from '../../runner/protocol/brief-cells.ts';
 import { readAddress } from '../../runner/server/address-file.ts';
 import { addressOf, fetchRaw, Visitor } from '../../runner/server/testing/visitor.ts';
 
@@ -71,7 +72,7 @@ test('Ctrl-C leaves a running step running, and the next start finds it', LIMIT,
 
   const second = await start(t);
   const next = new Visitor(addressOf(second.url));
-  const { cells } = await next.enter();
+  const cells = expand((await next.enter()).cells);
   assert.equal(cells[0]?.status, 'running');
   const { value } = await next.ask({ type: 'attach', run: cells[0]?.run, offset: 0 });
   writeFileSync(join(state, 'work', 'enough'), '');

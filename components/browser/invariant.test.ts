@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 import * as fc from 'fast-check';
+import { shorten } from '../../runner/protocol/brief-cells.ts';
 import type { ServerMessage } from '../../runner/protocol/messages.ts';
 import { bookOf, STEPS, World } from '../../runner/server/testing/world.ts';
 import { goingSteps, isActive, seriesWords } from './series-view.ts';
@@ -101,6 +102,19 @@ function assertTrue(world: World, tab: Tab): void {
   assert.ok(isRunning || !isActive(tab.state.series), 'a series that is over says so');
 }
 
+/** A page that shows only this step. */
+function assertBriefIsEnough(world: World, whole: Tab, step: string): void {
+  const [brief, welcome] = [new Tab(), world.hub.welcome()];
+  assert.ok(welcome.type === 'welcome');
+  brief.send({ ...welcome, cells: shorten(welcome.cells, new Set([step])) });
+  const seen = ({ state }: Tab) => [
+    stepView(state, step, digestOf(step), 0),
+    goingSteps(state),
+    allCells(state).map(({ step, subject, status }) => [step, subject, status]),
+  ];
+  assert.deepEqual(seen(brief), seen(whole));
+}
+
 test('an open page shows the same as a new one, whatever has happened', async t => {
   t.mock.timers.enable({ apis: ['setTimeout', 'setInterval'] });
   // Most sequences should get somewhere, so steps run and pass more often than anything else.
@@ -121,6 +135,7 @@ test('an open page shows the same as a new one, whatever has happened', async t 
         fresh.send(world.hub.welcome());
         for (const shown of open) assert.deepEqual(shown, fresh.shows());
         assertTrue(world, fresh);
+        assertBriefIsEnough(world, fresh, STEPS[number % STEPS.length]!);
       }
     },
   );

@@ -35,6 +35,12 @@ const LONGEST_WAIT = 8000;
 const PING_MS = 2000;
 const SILENT_MS = 7000;
 
+/** Undefined on the page that shows every step. */
+const shownSteps = (): string[] | undefined =>
+  document.querySelector('kfs-matrix')
+    ? undefined
+    : [...document.querySelectorAll<HTMLElement>('kfs-step')].map(({ dataset }) => dataset.step!);
+
 export class Link implements Carrier {
   state: LinkState = 'connecting';
   readonly token: string;
@@ -119,7 +125,7 @@ export class Link implements Carrier {
     let opened = false;
     socket.addEventListener('open', () => {
       opened = true;
-      this.tell({ type: 'hello', version: VERSION });
+      this.tell({ type: 'hello', version: VERSION, shows: shownSteps() });
     });
     socket.onmessage = ({ data }) => this.#receive(data);
     socket.onclose = ({ code }) => {

@@ -1,5 +1,6 @@
 /** All that a page knows of the runner, as one value, and how a message changes it. Pure. */
 import type { ClusterState, ServerMessage } from '../../cluster/services/messages.ts';
+import { expand } from '../../runner/protocol/brief-cells.ts';
 import type { BookInfo, CellView, RunnerState, StepInfo } from '../../runner/protocol/messages.ts';
 
 /** `on`: the welcome has come. `waiting`: it was lost, or is not there yet; tried again. The rest is final. */
@@ -30,7 +31,7 @@ export function reduce(state: State, message: ServerMessage): State {
         ...message,
         link: 'on',
         steps,
-        cells: Map.groupBy(message.cells, ({ step }) => step),
+        cells: Map.groupBy(expand(message.cells), ({ step }) => step),
       };
     }
     case 'cells':

@@ -9,6 +9,7 @@
 import type { ErrorCode } from '../../base/errors.ts';
 import type { Span, StepKind, Trouble } from '../book/manifest.ts';
 import type { JournalEvent, Outcome } from '../events.ts';
+import type { BriefCells } from './brief-cells.ts';
 import type { ClientMessage } from './parse.ts';
 import type { BookInfo, CellView, PlanInfo, RunInfo, SeriesInfo, ShellInfo, SiteInfo } from './views.ts';
 
@@ -101,7 +102,7 @@ export interface BookState {
   /** Why the plan cannot be used, when its file is there. */
   planProblem: string | null;
   route: string | null;
-  cells: CellView[];
+  cells: (CellView | BriefCells)[];
 }
 
 /** All that the runner knows. A page gets it whole when it connects, and then each change. */

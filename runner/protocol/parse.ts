@@ -26,7 +26,8 @@ export const asked = <T extends string, S extends z.core.$ZodLooseShape>(type: T
   z.strictObject({ type: z.literal(type), request, ...shape });
 
 const client = z.discriminatedUnion('type', [
-  z.strictObject({ type: z.literal('hello'), version: z.int() }),
+  // A page that names the steps that it shows gets the other cells in brief.
+  z.strictObject({ type: z.literal('hello'), version: z.int(), shows: z.array(name).optional() }),
   asked('run', {
     step: name,
     subject: name,

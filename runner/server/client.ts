@@ -3,6 +3,7 @@
  * else by `MOST_QUEUED`; a page that does not read is cut off and joins again where it was.
  */
 import type { WebSocket } from 'ws';
+import { shorten } from '../protocol/brief-cells.ts';
 import { encodeFrame, FRAME } from '../protocol/frames.ts';
 import { CLOSE, type ClientMessage, type ServerMessage, VERSION } from '../protocol/messages.ts';
 import { type Parsed, parseBinary, parseText } from '../protocol/parse.ts';
@@ -27,6 +28,7 @@ export class Client implements Page, Outlet, Asker {
   #pumps = new Map<number, Pump>();
   #lastStream = 0;
   #greeted = false;
+  #shows: Set<string> | undefined;
   #malformed = 0;
   #timer: NodeJS.Timeout;
 
@@ -43,8 +45,11 @@ export class Client implements Page, Outlet, Asker {
 
   send(message: ServerMessage): void {
     if (this.#tooSlow()) return;
+    const isWhole = message.type === 'welcome' || message.type === 'book';
+    const sent =
+      isWhole && this.#shows ? { ...message, cells: shorten(message.cells, this.#shows) } : message;
     // Only the welcome is worth it, and a burst of others would queue behind the compressor.
-    this.#socket.send(JSON.stringify(message), { compress: message.type === 'welcome' });
+    this.#socket.send(JSON.stringify(sent), { compress: message.type === 'welcome' });
   }
 
   roomy(): boolean {
@@ -90,6 +95,7 @@ export class Client implements Page, Outlet, Asker {
     } else {
       clearTimeout(this.#timer);
       this.#greeted = true;
+      this.#shows = parsed.message.shows && new Set(parsed.message.shows);
       this.send(this.hub.welcome());
       this.hub.pages.add(this);
     }

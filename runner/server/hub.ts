@@ -4,6 +4,7 @@
  */
 import type { Cell, RunEvent } from '../events.ts';
 import type { Plan } from '../plan.ts';
+import { expand } from '../protocol/brief-cells.ts';
 import {
   type BookState,
   type CellView,
@@ -85,7 +86,7 @@ export class Hub<P extends Plan = Plan> {
   announceBook(): void {
     this.refusals.clear();
     const everything = this.#everything();
-    this.#known = new Map(everything.cells.map(cell => [keyOf(cell), JSON.stringify(cell)]));
+    this.#known = new Map(expand(everything.cells).map(cell => [keyOf(cell), JSON.stringify(cell)]));
     this.broadcast({ type: 'book', ...everything });
   }
 

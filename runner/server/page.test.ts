@@ -38,6 +38,18 @@ test('a page of this book is welcomed with at most 50 kB on the wire', async () 
   assert.ok(socket.bytesRead < 50_000, `${socket.bytesRead} bytes`);
 });
 
+test('a page that names its steps gets the others in brief, also when the book changes', async () => {
+  await using fixture = await serverFixture();
+  const [named, other] = [fixture.visit(), fixture.visit()];
+  await named.enter(['alpha']);
+  await named.ask(ask);
+  const brief = { step: 'alpha', status: 'done', subjects: ['workstation'] };
+  assert.deepEqual((await other.enter([])).cells[0], brief);
+  fixture.server.hub.announceBook();
+  assert.deepEqual((await other.hears('book')).cells[0], brief);
+  assert.ok('run' in (await named.hears('book')).cells[0]!);
+});
+
 const refusals: [string, Record<string, unknown> & { type: string }, string][] = [
   ['an old digest', { ...ask, digest: '0'.repeat(64) }, 'step-changed'],
   ['an unknown step', { ...ask, step: 'omega' }, 'step-unknown'],

@@ -76,10 +76,10 @@ export class Visitor {
     });
   }
 
-  async enter(): Promise<Extract<ServerMessage, { type: 'welcome' }>> {
+  async enter(shows?: string[]): Promise<Extract<ServerMessage, { type: 'welcome' }>> {
     this.socket.on('open', () => this.#wake());
     await this.until(() => this.socket.readyState === WebSocket.OPEN);
-    this.say({ type: 'hello', version: VERSION });
+    this.say({ type: 'hello', version: VERSION, shows });
     return this.hears('welcome');
   }
 

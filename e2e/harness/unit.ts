@@ -41,7 +41,6 @@ export const unitSuite = (
       // These tests often wait for other processes, so it takes more of them to keep the processors busy.
       `--test-concurrency=${offline ? Math.min(availableParallelism() + 2, 8) : 2}`,
       `--test-timeout=${full ? LIMIT_MS.full : LIMIT_MS.plain}`,
-      ...['--test-reporter=spec', '--test-reporter-destination=stdout'],
       ...[`--test-reporter=${SLOWEST}`, '--test-reporter-destination=stdout'],
       ...[`--test-reporter=${RESULTS}`, `--test-reporter-destination=${report}`],
     ];

@@ -127,6 +127,13 @@ export async function withPatience<T>(
   using _mark = { [Symbol.dispose]: () => silent(false) };
   for (let seen = progress(); ; ) {
     try {
+      if (since !== undefined) {
+        // The job goes on even if somebody else has the lock by now, so only silence counts.
+        await active.fields.stay.lock().catch(error => {
+          if (isSilence(error)) throw error;
+        });
+        silent(false);
+      }
       return await work();
     } catch (error) {
       if (core.detached.aborted) throw new Detached();
@@ -141,10 +148,6 @@ export async function withPatience<T>(
       silent(true);
       await backoff.wait(core.detached);
       if (core.detached.aborted) throw new Detached();
-      await active.fields.stay.lock().then(
-        () => silent(false),
-        () => {},
-      );
     }
   }
 }

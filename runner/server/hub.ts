@@ -4,7 +4,6 @@
  */
 import type { Cell, RunEvent } from '../events.ts';
 import type { Plan } from '../plan.ts';
-import { expand } from '../protocol/brief-cells.ts';
 import {
   type BookState,
   type CellView,
@@ -86,7 +85,7 @@ export class Hub<P extends Plan = Plan> {
   announceBook(): void {
     this.refusals.clear();
     const everything = this.#everything();
-    this.#known = new Map(expand(everything.cells).map(cell => [keyOf(cell), JSON.stringify(cell)]));
+    this.#known = new Map(everything.cells.map(cell => [keyOf(cell), JSON.stringify(cell)]));
     this.broadcast({ type: 'book', ...everything });
   }
 
@@ -115,7 +114,7 @@ export class Hub<P extends Plan = Plan> {
     this.shells.close();
   }
 
-  #everything(): BookState {
+  #everything(): Omit<BookState, 'cells'> & { cells: CellView[] } {
     const { runner } = this;
     return {
       book: bookInfo(runner.manifest()),

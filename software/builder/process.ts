@@ -1,4 +1,5 @@
 /** Runs a command, hands out its lines, keeps the end of its output for the message when it fails. */
+import { writeFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import { execa } from 'execa';
@@ -24,7 +25,15 @@ export interface ProcessOptions {
 const DIE_WITH_US = ['--pdeathsig', 'TERM', '--'];
 
 /** A build takes all processors for half an hour: whoever works beside it goes first. */
-const POLITE = ['-n', '10', 'setpriv'];
+const NICENESS = '10';
+const POLITE = ['-n', NICENESS, 'setpriv'];
+
+/**
+ * With the kernel's autogroups, `nice` counts only within a session, and each command here has its own. The kernel accepts
+ * ten such changes a second, so short commands don't ask.
+ */
+const lowerSessionSoon = (pid: number | undefined) =>
+  setTimeout(() => writeFile(`/proc/${pid}/autogroup`, NICENESS).catch(() => {}), 500);
 
 /** Who does not end when asked is killed. */
 const PATIENCE_MS = 5000;
@@ -48,6 +57,7 @@ export async function run(argv: string[], options: ProcessOptions = {}): Promise
     ...(options.input === undefined ? { stdin: 'ignore' } : { input: options.input }),
     detached: true, // its own process group, so that an abort ends what it started too
   });
+  const lowering = lowerSessionSoon(child.pid);
   let killer: NodeJS.Timeout | undefined;
   const stop = () => {
     signalGroup(child.pid, 'SIGTERM');
@@ -81,6 +91,7 @@ export async function run(argv: string[], options: ProcessOptions = {}): Promise
   } finally {
     options.signal?.removeEventListener('abort', stop);
     clearTimeout(killer);
+    clearTimeout(lowering);
   }
 }
 

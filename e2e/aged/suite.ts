@@ -1,4 +1,6 @@
 /** Slow: what months and years do to a cluster that was built by the book. */
+import { compileBook } from '../../runner/book/compile.ts';
+import { CHECKOUT } from '../../runner/state.ts';
 import { UP } from '../book/book-lab.ts';
 import type { Suite } from '../harness/suite.ts';
 import { type Trials, tryInOrder } from '../living/trials.ts';
@@ -10,16 +12,18 @@ import { addSitesAndBackups, passYears } from './years.ts';
 const CHAPTERS = ['etcd', 'base-services', 'ceph', 'control-plane', 'node'].map(
   name => `one-machine/${name}`,
 );
-const LAST = 'node-status-approver';
+
+const lastStep = async (): Promise<string> =>
+  (await compileBook(CHECKOUT)).steps.findLast(({ chapter }) => chapter === CHAPTERS.at(-1))!.id;
 
 const TRIALS: Trials = {
   'one machine runs pods': async lab => {
     await lab.kfs(...UP);
-    await lab.build(LAST);
+    await lab.build(await lastStep());
   },
   'renewed certificates reach every running program': lab => renew(lab, CHAPTERS),
   'a lab that was saved a month ago starts again': lab => startAfterMonth(lab, CHAPTERS),
-  'the cluster gets sites and backups': lab => addSitesAndBackups(lab, LAST),
+  'the cluster gets sites and backups': async lab => addSitesAndBackups(lab, await lastStep()),
   'after three years in which nobody touches it, it serves its sites and takes a backup': passYears,
 };
 

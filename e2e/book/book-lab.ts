@@ -131,8 +131,9 @@ export class BookLab extends Tally {
 
   /** The same without lessons, drills, and checkpoints, up to the step `last`. The lab is up, with one machine. */
   async build(last: string, after?: string): Promise<void> {
-    const ids = shortestWay(await compileBook(CHECKOUT), last, 1);
-    await this.run(...ids.slice(ids.indexOf(after ?? '') + 1), '--no-save');
+    const manifest = await compileBook(CHECKOUT);
+    const done = after ? shortestWay(manifest, after, 1) : [];
+    await this.run(...shortestWay(manifest, last, 1).slice(done.length), '--no-save');
   }
 
   /** Runs a script as root, over the pinned ssh. */

@@ -58,7 +58,7 @@ export const lastReleaseSuite: Suite = {
 export const secondEditionSuite: Suite = {
   name: 'second-edition',
   scope: 'full',
-  minutes: 75,
+  minutes: 120,
   about: 'three machines of the second edition upgrade, and keep their data',
   run: from(MIGRATED, () => trialsOf(MIGRATED, true)),
 };

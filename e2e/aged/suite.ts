@@ -2,6 +2,7 @@
 import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { UP } from '../book/book-lab.ts';
+import { lastStepOf } from '../book/shortest-way.ts';
 import type { Suite } from '../harness/suite.ts';
 import { type Trials, tryInOrder } from '../living/trials.ts';
 import { startAfterMonth } from './month.ts';
@@ -13,8 +14,7 @@ const CHAPTERS = ['etcd', 'base-services', 'ceph', 'control-plane', 'node'].map(
   name => `one-machine/${name}`,
 );
 
-const lastStep = async (): Promise<string> =>
-  (await compileBook(CHECKOUT)).steps.findLast(({ chapter }) => chapter === CHAPTERS.at(-1))!.id;
+const lastStep = async (): Promise<string> => lastStepOf(await compileBook(CHECKOUT), CHAPTERS.at(-1)!);
 
 const TRIALS: Trials = {
   'one machine runs pods': async lab => {

@@ -10,7 +10,7 @@ import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT, type StatePaths, statePaths } from '../../runner/state.ts';
 import { failure, PASSED, runCommand, type SuiteContext } from '../harness/suite.ts';
 import { stepsIn } from './junit.ts';
-import { shortestWay } from './shortest-way.ts';
+import { lastStepOf, shortestWay } from './shortest-way.ts';
 import { Tally, until } from './trial.ts';
 
 export const KFS = join(CHECKOUT, 'kfs');
@@ -118,8 +118,7 @@ export class BookLab extends Tally {
   /** To the last step of a chapter: from the end of the chapter `after`, or from a new lab with one empty machine. */
   async upTo(chapter: string, after?: string): Promise<void> {
     const { chapters } = await compileBook(CHECKOUT);
-    const last = chapters.find(({ slug }) => slug === chapter)?.steps.at(-1);
-    if (last === undefined) throw new Error(`the book has no steps in ${chapter}`);
+    const last = lastStepOf({ chapters }, chapter);
     if (after === undefined) {
       await this.kfs(...UP);
       await this.kfs('run', '--to', 'plan');

@@ -15,6 +15,12 @@ function isNeeded({ id, kind, page, either, drill, example, lesson, reboots, ask
   return !isLesson && !asked && !LEFT_OUT.test(page) && (!drill || page === LEDGERS);
 }
 
+export function lastStepOf({ chapters }: Pick<Manifest, 'chapters'>, chapter: string): string {
+  const last = chapters.find(({ slug }) => slug === chapter)?.steps.at(-1);
+  if (last === undefined) throw new Error(`the book has no steps in ${chapter}`);
+  return last;
+}
+
 /** Their ids, from the first page to the step `last`. */
 export const shortestWay = (manifest: Pick<Manifest, 'steps'>, last: string, machines: number): string[] =>
   manifest.steps

@@ -105,11 +105,12 @@ test("our own conventions don't bother somebody else's book", async context => {
 test('a text that has passed the linters is spared them, until it or one of them changes', async context => {
   const dir = bookFolder(context, {});
   const program = join(dir, 'linter');
+  let notices: string[] = [];
   const linted = async (version: string, texts: string[], result: Linted = { findings: [] }) => {
     writeFileSync(program, `#!/bin/sh\necho ${version}`, { mode: 0o755 });
     const page = texts.map((text, index) => fence(`show="s${index}" on="all"`, text)).join('');
     let given: string[] = [];
-    await unlessPassed(
+    const results = await unlessPassed(
       join(dir, 'cache'),
       [program],
       stepTexts([compileChapter(page, 'a.mdx')]),
@@ -118,10 +119,13 @@ test('a text that has passed the linters is spared them, until it or one of them
         return [result];
       },
     );
+    notices = results.flatMap(({ notice }) => notice ?? []);
     return given;
   };
-  assert.deepEqual(await linted('1', ['a'], { findings: [], notice: 'missing' }), ['a']);
-  assert.deepEqual(await linted('1', ['a']), ['a']);
+  assert.deepEqual(await linted('0', ['a'], { findings: [], notice: 'missing' }), ['a']);
+  assert.deepEqual([await linted('0', ['a']), notices], [[], ['missing']]);
+  assert.deepEqual([await linted('0', ['a']), notices], [[], ['missing']]);
+  assert.deepEqual([await linted('1', ['a']), notices], [['a'], []]);
   assert.deepEqual(await linted('1', ['a', 'b'], { findings: [{} as Finding] }), ['b']);
   assert.deepEqual(await linted('1', ['a', 'b']), ['b']);
   assert.deepEqual(await linted('1', ['a', 'b']), []);

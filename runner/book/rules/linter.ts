@@ -22,8 +22,13 @@ export interface Source {
   placeOf(line: number, column: number): Place;
 }
 
+/** The rules ask once for each language. */
+const found = new WeakMap<StepText, InnerProgram[]>();
+
 export function programsInside(step: StepText, language: InnerProgram['language']): Source[] {
-  return innerPrograms(step.text)
+  const programs = found.get(step) ?? innerPrograms(step.text);
+  found.set(step, programs);
+  return programs
     .filter(program => program.language === language)
     .map(program => {
       const header = headerOf(program);

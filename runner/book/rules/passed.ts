@@ -11,7 +11,7 @@ const CALLERS = ['../../../package.json', '../shell/*.ts', '{linter,passed,*-pro
 
 /**
  * Gives `lint` only the texts that `file` doesn't list for these versions of the `programs`. Only a run without findings
- * and notices is remembered. A file that can't be read or written only costs time.
+ * is remembered, with its notices of missing programs. A file that can't be read or written only costs time.
  */
 export async function unlessPassed(
   file: string,
@@ -24,14 +24,18 @@ export async function unlessPassed(
   const versions = [digestOf(import.meta.dirname, CALLERS), ...asked.map(({ stdout }) => stdout)];
   const linters = createHash('sha256').update(versions.join('\0'));
   const keys = texts.map(({ text }) => linters.copy().update(`\0${text}`).digest('hex'));
-  let passed = new Set<string>();
+  let earlier = { keys: new Set<string>(), notices: [] as string[] };
   try {
-    passed = new Set(readFileSync(file, 'utf8').split('\n'));
+    const { keys, notices } = JSON.parse(readFileSync(file, 'utf8'));
+    earlier = { keys: new Set(keys), notices: [...notices] };
   } catch {}
-  const linted = await lint(texts.filter((_, index) => !passed.has(keys[index]!)));
+  const others = texts.filter((_, index) => !earlier.keys.has(keys[index]!));
+  const linted = await lint(others);
+  const findings = linted.flatMap(one => one.findings);
+  const spared = others.length < texts.length ? earlier.notices : [];
+  const notices = [...new Set([...spared, ...linted.flatMap(({ notice }) => notice ?? [])])];
   try {
-    if (linted.every(({ findings, notice }) => findings.length === 0 && !notice))
-      replaceFile(file, keys.join('\n'));
+    if (findings.length === 0) replaceFile(file, JSON.stringify({ keys, notices }));
   } catch {}
-  return linted;
+  return [{ findings }, ...notices.map(notice => ({ findings: [], notice }))];
 }

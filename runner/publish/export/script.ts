@@ -72,8 +72,9 @@ function waits(cell: Cell, waited: Set<string>, source: Source): string[] {
     if (step.unless) return [];
     const all = ways.map(way => way.subjects.map(subject => ({ step: way.step, subject })));
     const foreign = all.every(cells => cells.some(one => hostOf(one) !== hostOf(cell)));
+    if (!foreign) return [];
     const words = all.map(cells => cells.map(one => whereWords(one, source)).join(' and ')).join(', or ');
-    if (!foreign || waited.has(words)) return [];
+    if (waited.has(words)) return [];
     waited.add(words);
     return [words];
   });

@@ -1,6 +1,7 @@
 /** shellcheck takes most of lint's time, so the texts that have passed the linters are remembered. */
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { z } from 'zod';
+import { readJsonIfIntact } from '../../../base/json-file.ts';
 import { replaceFile } from '../../../base/replace-file.ts';
 import { digestOf } from '../manifest-cache.ts';
 import type { Linted } from './linter.ts';
@@ -8,6 +9,8 @@ import type { StepText } from './rule.ts';
 
 /** The code that decides what the linters see, and which of their findings count. */
 const CALLERS = ['../../../package.json', '../shell/*.ts', '{linter,passed,*-programs}.ts'];
+
+const passedSchema = z.object({ keys: z.array(z.string()), notices: z.array(z.string()) });
 
 /**
  * Gives `lint` only the texts that `file` doesn't list for these versions of the `programs`. Only a run without findings
@@ -24,15 +27,15 @@ export async function unlessPassed(
   const versions = [digestOf(import.meta.dirname, CALLERS), ...asked.map(({ stdout }) => stdout)];
   const linters = createHash('sha256').update(versions.join('\0'));
   const keys = texts.map(({ text }) => linters.copy().update(`\0${text}`).digest('hex'));
-  let earlier = { keys: new Set<string>(), notices: [] as string[] };
+  let earlier: z.infer<typeof passedSchema> | undefined;
   try {
-    const { keys, notices } = JSON.parse(readFileSync(file, 'utf8'));
-    earlier = { keys: new Set(keys), notices: [...notices] };
+    earlier = readJsonIfIntact(file, passedSchema);
   } catch {}
-  const others = texts.filter((_, index) => !earlier.keys.has(keys[index]!));
+  const passed = new Set(earlier?.keys);
+  const others = texts.filter((_, index) => !passed.has(keys[index]!));
   const linted = await lint(others);
   const findings = linted.flatMap(one => one.findings);
-  const spared = others.length < texts.length ? earlier.notices : [];
+  const spared = earlier && others.length < texts.length ? earlier.notices : [];
   const notices = [...new Set([...spared, ...linted.flatMap(({ notice }) => notice ?? [])])];
   try {
     if (findings.length === 0) replaceFile(file, JSON.stringify({ keys, notices }));

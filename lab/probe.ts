@@ -1,5 +1,5 @@
 /** What this host allows, with the reason where it does not, and what to do about it. */
-import { accessSync, constants, existsSync } from 'node:fs';
+import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { execaSync } from 'execa';
 import { KfsError } from '../base/errors.ts';
@@ -25,7 +25,7 @@ export interface Finding {
 
 /** Takes well under a second; KVM is only looked at here, and tried when QEMU is wanted. */
 export function probe(): Finding[] {
-  return [architecture(), namespaces(), tun(), nat(), way(), sharedMemory(), kvm(), programs()];
+  return [architecture(), namespaces(), tun(), nat(), way(), sharedMemory(), mappings(), kvm(), programs()];
 }
 
 /** Throws the first thing that makes a lab impossible here. */
@@ -105,6 +105,17 @@ function sharedMemory(): Finding {
     why,
     ...(helps && { next: `sudo mount -o remount,size=50% ${SHARED_MEMORY}` }),
   };
+}
+
+/** One for each page of 1 GiB. With all optional chapters, an API server has had more than 80,000. */
+const ENOUGH_MAPPINGS = 262_144;
+
+/** A program that needs more must map all its pages again and again: `uml/host-mappings.patch`. */
+export function mappings(limit = Number(readFileSync('/proc/sys/vm/max_map_count', 'utf8'))): Finding {
+  const base = { id: 'mappings', what: 'vm.max_map_count', needed: false };
+  if (limit >= ENOUGH_MAPPINGS) return { ...base, ok: true, why: `${limit}, which is enough` };
+  const why = `${limit}, which slows the API server down in a lab with many optional chapters`;
+  return { ...base, ok: false, why, next: `sudo sysctl vm.max_map_count=${ENOUGH_MAPPINGS}` };
 }
 
 function kvm(): Finding {

@@ -1,4 +1,5 @@
 /** Slow: a cluster with all optional chapters grows from one machine to three, and loses its most important one. */
+import { mappings } from '../../lab/probe.ts';
 import { compileBook } from '../../runner/book/compile.ts';
 import { CHECKOUT } from '../../runner/state.ts';
 import { UP } from '../book/book-lab.ts';
@@ -32,6 +33,9 @@ export const failoverSuite: Suite = {
 };
 
 async function build(cluster: TestCluster): Promise<void> {
+  // Otherwise the processors run out, and only after an hour and a half.
+  const { ok, what, why, next } = mappings();
+  if (!ok) throw new Error(`${what} is ${why}. Run: ${next}`);
   await cluster.kfs(...UP, '--memory=4096', '--data=24');
   await cluster.build('proof-shop-open');
   await cluster.fill();

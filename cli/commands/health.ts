@@ -44,11 +44,11 @@ export function register(cli: Command): void {
       const context = globals(command);
       const save = flags.record === undefined ? undefined : reportFile(flags.record);
       const { openWatch } = await import('../../cluster/observe/health/open.ts');
-      const { watch, close } = await openWatch(context);
+      const follows = flags.watch || save !== undefined;
+      const { watch, close } = await openWatch(context, !follows);
       const signal = interruptSignal();
       try {
         let health = await settled(watch, signal);
-        const follows = flags.watch || save !== undefined;
         if (context.json) process.stdout.write(`${JSON.stringify(health, null, follows ? 0 : 2)}\n`);
         else process.stdout.write(healthText(health, flags.verbose ?? false));
         if (follows) health = await follow(watch, health, { json: context.json, save, signal });

@@ -79,8 +79,8 @@ export interface Monitor {
   /** Read-only, for bash without options. Its output is cut at 2000 characters. */
   script: string;
   env: Record<string, string>;
-  /** The least time between the end of one run and the start of the next. */
-  pauseMs: number;
+  /** Whether to run it again, so long after the end of its last run. */
+  due(idleMs: number): boolean;
   /** Called about once a second while the host answers, with the output if a run has ended. */
   heard(output?: string): void;
 }

@@ -10,10 +10,10 @@ export async function monitor(carrier: Carrier, wanted: Monitor, signal: AbortSi
   const env = Buffer.from(exportLines(wanted.env));
   const text = Buffer.from(`${wanted.script}\n`);
   const channel = await carrier.open(signal);
-  let dueAt = Infinity;
+  let endedAt: number | undefined;
   const timer = setInterval(() => {
-    const isDue = performance.now() >= dueAt;
-    if (isDue) dueAt = Infinity;
+    const isDue = endedAt !== undefined && wanted.due(performance.now() - endedAt);
+    if (isDue) endedAt = undefined;
     channel.send(isDue ? 'run\n' : '\n');
   }, PING_MS);
   try {
@@ -23,7 +23,7 @@ export async function monitor(carrier: Carrier, wanted: Monitor, signal: AbortSi
       if (word === null) throw carrier.broken(channel);
       if (word.startsWith('failed')) throw new KfsError('refused', `${carrier.name}: ${word}`);
       const isResult = word.startsWith('result');
-      if (isResult) dueAt = performance.now() + wanted.pauseMs;
+      if (isResult) endedAt = performance.now();
       wanted.heard(isResult ? word.slice('result '.length).replaceAll('\t', '\n') : undefined);
     }
   } finally {

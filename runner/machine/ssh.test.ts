@@ -40,7 +40,7 @@ describe('the way to a machine', { skip: cannotRunSshd(), timeout: 900_000 }, ()
     await execa('mkfifo', [fifo]);
     const heard: (string | undefined)[] = [];
     const script = 'echo "$KFS_WORD"; cat "$KFS_FIFO"';
-    const wanted = { script, env: { KFS_WORD: 'one', KFS_FIFO: fifo }, pauseMs: 0 };
+    const wanted = { script, env: { KFS_WORD: 'one', KFS_FIFO: fifo }, due: () => true };
     const { signal } = new AbortController();
     const ended = connect().monitor({ ...wanted, heard: output => heard.push(output) }, signal);
     await eventually(() => heard.length >= 2);

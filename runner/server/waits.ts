@@ -113,9 +113,7 @@ class Watch {
     };
     for (let pause = FIRST_BEAT_MS; ; pause = RETRY_MS) {
       await sleep(pause, undefined, { signal });
-      await machine
-        .monitor({ script: ':', env: {}, pauseMs: Number.POSITIVE_INFINITY, heard }, signal)
-        .catch(() => {});
+      await machine.monitor({ script: ':', env: {}, due: () => false, heard }, signal).catch(() => {});
     }
   }
 }

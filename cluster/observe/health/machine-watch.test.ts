@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { hear } from './machine-watch.ts';
+import { setTimeout as delay } from 'node:timers/promises';
+import { eventually } from '../../../base/testing/eventually.ts';
+import { lab, machine } from '../../testing/plan.ts';
+import { hear, isPulseDue, watchMachine } from './machine-watch.ts';
 import { hasCurrentStatus, type MachineSeen, reachOf } from './seen.ts';
 
 const PULSE = { addresses: [], versions: {} };
@@ -31,3 +34,30 @@ test('after a lost connection, kfs-status must run again', () => {
   hear(seen, PULSE, 3000);
   assert.deepEqual([reachOf(seen, 3000), hasCurrentStatus(seen)], ['answers', false]);
 });
+
+test('for a single report, a machine that answers is left alone, and a silent one is asked at once', () => {
+  const seen = answering();
+  assert.deepEqual([isPulseDue(seen, 1000, false, 2000), isPulseDue(seen, 1000, true, 2000)], [true, false]);
+  assert.equal(isPulseDue(seen, 1000, true, 20_000), true);
+});
+
+for (const [once, runs] of [
+  [true, 1],
+  [false, 2],
+] as const)
+  test(`kfs-status, which has failed a minute ago, ${once ? "isn't repeated for a single report" : 'is repeated'}`, async t => {
+    const stop = new AbortController();
+    t.after(() => stop.abort());
+    let minutes = 0;
+    t.mock.method(performance, 'now', () => minutes * 60_000);
+    const capture = t.mock.fn(async () => ({ output: 'BAD fans hot', status: 1, timedOut: false }));
+    const monitor = ({ heard }) => new Promise(() => heard('kernel 7.2'));
+    const plan = lab({ machines: [machine(1)] });
+    const watched = { name: 'n1', plan: () => plan, lab: () => undefined, stirredAt: () => 0, once };
+    const seen = watchMachine({ ...watched, machine: () => ({ capture, monitor }) }, stop.signal);
+    await eventually(() => hasCurrentStatus(seen));
+    minutes++;
+    await delay(250);
+    await eventually(() => capture.mock.callCount() >= runs);
+    assert.equal(capture.mock.callCount(), runs);
+  });

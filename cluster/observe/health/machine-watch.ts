@@ -4,10 +4,11 @@ import type { Machine } from '../../../runner/machine/machine.ts';
 import type { LabState } from '../../in-lab/messages.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { followPulse, type Pulse } from './pulse.ts';
-import { hasRested, keepReading, type Reading } from './reading.ts';
+import { hasRested, keepReading, LONGEST_REST_MS, type Reading } from './reading.ts';
 import { hasCurrentStatus, isUnplugged, type MachineSeen, reachOf } from './seen.ts';
 import { askStatus, type Status } from './status.ts';
 
+const PULSE_MS = 1000;
 /** sshd stops listening to a client that fails to log in more often than this (PerSourcePenalties). */
 const RETRY_MS = 5000;
 /** `kfs-status` starts a dozen programs, and `sudo` logs each call. */
@@ -19,6 +20,8 @@ interface Watched {
   machine(): Machine;
   lab(): LabState | undefined;
   stirredAt(): number;
+  /** For a single report. */
+  once: boolean;
 }
 
 export function watchMachine(watched: Watched, signal: AbortSignal): MachineSeen {
@@ -28,7 +31,8 @@ export function watchMachine(watched: Watched, signal: AbortSignal): MachineSeen
   // It ends only by failing, and writes its answers into the reading meanwhile.
   const pulse = {
     ask: () => {
-      const asked = { roles: planned()?.roles ?? [], api: watched.plan().api.address };
+      const due = (idleMs: number) => isPulseDue(seen, idleMs, watched.once, Date.now());
+      const asked = { roles: planned()?.roles ?? [], api: watched.plan().api.address, due };
       return followPulse(watched.machine(), asked, answer => hear(seen, answer, Date.now()), signal);
     },
     due: (idleMs: number) => canAsk() && idleMs >= RETRY_MS,
@@ -39,6 +43,7 @@ export function watchMachine(watched: Watched, signal: AbortSignal): MachineSeen
       const { value, problem, askedAt = 0 } = reading;
       if (!canAsk() || reachOf(seen, Date.now()) !== 'answers') return false;
       if (!hasCurrentStatus(seen)) return true;
+      if (watched.once) return false;
       if (problem || askedAt < watched.stirredAt()) return hasRested(reading, idleMs, STATUS_MS.stirred);
       return hasRested(reading, idleMs, value?.some(({ ok }) => !ok) ? STATUS_MS.unwell : STATUS_MS.well);
     },
@@ -50,6 +55,10 @@ export function watchMachine(watched: Watched, signal: AbortSignal): MachineSeen
   };
   return seen;
 }
+
+/** Only a full answer brings a silent machine back. */
+export const isPulseDue = (seen: MachineSeen, idleMs: number, once: boolean, now: number): boolean =>
+  idleMs >= (once && reachOf(seen, now) === 'answers' ? LONGEST_REST_MS : PULSE_MS);
 
 /** A bare sign of life keeps a machine answering. It doesn't bring one back, because what we know of that one is old. */
 export function hear(seen: MachineSeen, answer: Pulse | undefined, now: number): void {

@@ -16,7 +16,7 @@ export interface OpenWatch {
   close(): Promise<void>;
 }
 
-export async function openWatch(workspace: Workspace): Promise<OpenWatch> {
+export async function openWatch(workspace: Workspace, once: boolean): Promise<OpenWatch> {
   const { paths } = workspace;
   let plan = loadPlan(paths.plan);
   const manifest = await compileBook(workspace.book);
@@ -24,6 +24,7 @@ export async function openWatch(workspace: Workspace): Promise<OpenWatch> {
   const machines = new Map<string, Machine>();
   const watch = await ClusterWatch.start({
     paths,
+    once,
     plan: () => plan,
     cells: () => cells,
     machine: name => {

@@ -1,9 +1,7 @@
 /** The cheap question that every machine gets every few seconds. It needs no `sudo`, so it leaves nothing in the log. */
 import { plain } from '../../../base/plain-line.ts';
-import type { Machine } from '../../../runner/machine/machine.ts';
+import type { Machine, Monitor } from '../../../runner/machine/machine.ts';
 import type { MachineHealth } from './model.ts';
-
-const PAUSE_MS = 1000;
 
 export interface Pulse {
   addresses: string[];
@@ -30,13 +28,13 @@ fi`;
 /** `heard` gets no answer for a bare sign of life. */
 export function followPulse(
   machine: Machine,
-  { roles, api }: { roles: string[]; api: string },
+  { roles, api, due }: { roles: string[]; api: string; due: Monitor['due'] },
   heard: (answer?: Pulse) => void,
   signal: AbortSignal,
 ): Promise<never> {
   const env = { KFS_ROLES: roles.join(' '), KFS_API_ADDRESS: api };
   const parse = (output?: string) => heard(output === undefined ? undefined : parsePulse(output));
-  return machine.monitor({ script: SCRIPT, env, pauseMs: PAUSE_MS, heard: parse }, signal);
+  return machine.monitor({ script: SCRIPT, env, due, heard: parse }, signal);
 }
 
 export function parsePulse(output: string): Pulse {

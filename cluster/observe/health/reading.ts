@@ -2,7 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 
 const NAP_MS = 100;
-const LONGEST_REST_MS = 40_000;
+export const LONGEST_REST_MS = 40_000;
 
 /** The last answer outlives a failure, so that it can be shown with its age. */
 export interface Reading<T> {

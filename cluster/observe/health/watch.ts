@@ -13,7 +13,7 @@ import { watchMachine } from './machine-watch.ts';
 import { stateOf } from './machines.ts';
 import type { Health, PodName, PodReport } from './model.ts';
 import { askPod } from './pod-report.ts';
-import { hasRested, keepReading, type Reading } from './reading.ts';
+import { hasRested, keepReading, LONGEST_REST_MS, type Reading } from './reading.ts';
 import { isUnplugged, type MachineSeen, type Seen } from './seen.ts';
 import { Timeline } from './timeline.ts';
 import { lacksBackups } from './unsaved.ts';
@@ -31,6 +31,8 @@ export interface Cluster {
   cells(): Cell[];
   /** The watch closes no connection. */
   machine(name: string): Machine;
+  /** For a single report. Answers are renewed only before they would be outdated, because asking slows `kfs-status` down. */
+  once?: boolean;
 }
 
 export class ClusterWatch {
@@ -61,7 +63,7 @@ export class ClusterWatch {
     timeline.interrupt();
     const every = <T>(pauseMs: number, value: T, ask: () => Promise<T>) =>
       Object.assign(keepReading({ ask, due: idleMs => idleMs >= pauseMs }, signal), { value });
-    this.#workstation = every(WORKSTATION_MS, first, () =>
+    this.#workstation = every(cluster.once ? LONGEST_REST_MS : WORKSTATION_MS, first, () =>
       readWorkstation(paths, cluster.plan(), cluster.cells()),
     );
     this.#lab = every(LAB_MS, lab, () => labStates(paths, cluster.plan()));
@@ -136,7 +138,8 @@ export class ClusterWatch {
     const { signal } = this.#stop;
     const one = (name: string, signal: AbortSignal) => ask(this.#cluster.machine(name), signal);
     const due = (idleMs: number, reading: Reading<T>) =>
-      hasRested(reading, idleMs, pauseMs) && candidates().length > 0;
+      hasRested(reading, idleMs, this.#cluster.once && !reading.problem ? LONGEST_REST_MS : pauseMs) &&
+      candidates().length > 0;
     return keepReading({ ask: askingAny({ candidates, ask: one, limitMs }, signal), due }, signal);
   }
 
@@ -151,6 +154,7 @@ export class ClusterWatch {
           machine: () => cluster.machine(name),
           lab: () => this.#lab.value!.get(name),
           stirredAt: () => this.#stirredAt,
+          once: cluster.once ?? false,
         },
         this.#stop.signal,
       );

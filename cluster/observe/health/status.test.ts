@@ -7,7 +7,7 @@ const parse = (output: string, status = 0, timedOut = false) => parseStatus({ ou
 test('each line of kfs-status is a row, also with a long name or without a report', () => {
   assert.deepEqual(parse('ok   certificates  until May\nBAD  control      \n', 1), [
     { name: 'certificates', ok: true, text: 'until May' },
-    { name: 'control', ok: false, text: '' },
+    { name: 'control', ok: false, text: 'no report, so the test may have run out of time' },
   ]);
 });
 

@@ -7,6 +7,7 @@ import type { StatusRow } from './model.ts';
 
 /** `kfs-status` gives each test 20 seconds. While etcd or Ceph is down, several tests use them up. */
 const LIMIT_MS = 180_000;
+const NO_REPORT = 'no report, so the test may have run out of time';
 const ABSENT = 'kfs-status is not installed';
 
 /** An ordinary user's PATH lacks the directory. */
@@ -42,7 +43,7 @@ export function parseStatus({ output, status, timedOut }: Captured): Status {
   const rows = [...output.matchAll(/^(ok|BAD) +(\S+)([^\n]*)/gm)].map(([, word, name = '', text = '']) => ({
     name: plain(name),
     ok: word === 'ok',
-    text: plain(text),
+    text: plain(text) || (word === 'ok' ? '' : NO_REPORT),
   }));
   const failure = (text: string) => [...rows, { name: ITSELF, ok: false, text }];
   if (timedOut) return failure(`no result within ${LIMIT_MS / 1000} seconds`);

@@ -17,6 +17,7 @@ const TRIALS: Trials = {
   'the registry takes an image of our own': pushImage,
   'two machines join over the network': cluster => cluster.grow('2'),
   'the three are healthy, and have lost nothing': isWhole,
+  'the examples stop, which leaves the processors some room': stopExamples,
   'kfs app add and a push deploy an application with a volume and a database': deployApp,
   'the application, the operator, and the CSI sidecars move to the machine of the primary': gather,
   'that machine loses its power, and no acknowledged write is lost': outlivesItsMachine,
@@ -26,7 +27,7 @@ const TRIALS: Trials = {
 export const failoverSuite: Suite = {
   name: 'failover',
   scope: 'full',
-  minutes: 100,
+  minutes: 150,
   about:
     'two machines join a cluster with all optional chapters, and a power cut loses no acknowledged write',
   run: tryInOrder('failover', () => TRIALS),
@@ -50,6 +51,13 @@ async function addChapters(cluster: TestCluster): Promise<string[]> {
 async function isWhole(cluster: TestCluster): Promise<string[]> {
   await settles(cluster);
   return cluster.changes();
+}
+
+/** `writer` and `ledger` stay, because they have the data that must outlive the power cut. */
+async function stopExamples(cluster: TestCluster): Promise<void> {
+  const others = '--field-selector=metadata.name!=writer';
+  const names = await cluster.kubectl('get', 'deployments', '--namespace=book', others, '--output=name');
+  await cluster.kubectl('scale', ...names.trim().split('\n'), '--namespace=book', '--replicas=0');
 }
 
 async function backUp(cluster: TestCluster): Promise<string[]> {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
 import { eventually } from '../../../base/testing/eventually.ts';
+import type { Machine, Monitor } from '../../../runner/machine/machine.ts';
 import { lab, machine } from '../../testing/plan.ts';
 import { hear, isPulseDue, watchMachine } from './machine-watch.ts';
 import { hasCurrentStatus, type MachineSeen, reachOf } from './seen.ts';
@@ -51,10 +52,13 @@ for (const [once, runs] of [
     let minutes = 0;
     t.mock.method(performance, 'now', () => minutes * 60_000);
     const capture = t.mock.fn(async () => ({ output: 'BAD fans hot', status: 1, timedOut: false }));
-    const monitor = ({ heard }) => new Promise(() => heard('kernel 7.2'));
+    const monitor = ({ heard }: Monitor) => new Promise(() => heard('kernel 7.2'));
     const plan = lab({ machines: [machine(1)] });
     const watched = { name: 'n1', plan: () => plan, lab: () => undefined, stirredAt: () => 0, once };
-    const seen = watchMachine({ ...watched, machine: () => ({ capture, monitor }) }, stop.signal);
+    const seen = watchMachine(
+      { ...watched, machine: () => ({ capture, monitor }) as unknown as Machine },
+      stop.signal,
+    );
     await eventually(() => hasCurrentStatus(seen));
     minutes++;
     await delay(250);

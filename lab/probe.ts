@@ -1,5 +1,5 @@
 /** What this host allows, with the reason where it does not, and what to do about it. */
-import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
+import { accessSync, constants, existsSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { execaSync } from 'execa';
 import { KfsError } from '../base/errors.ts';
@@ -9,6 +9,7 @@ import { hostPackages } from '../software/builder/host.ts';
 import { namespacesDenied, unshareProgram } from '../software/builder/namespaces.ts';
 import { kvmClosed } from './kvm.ts';
 import { freeMib, SHARED_MEMORY, unusable } from './machine/memory.ts';
+import { textOf } from './machine/proc.ts';
 import { chooseUplink } from './network/uplink.ts';
 import { DEFAULTS } from './spec.ts';
 
@@ -111,8 +112,9 @@ function sharedMemory(): Finding {
 const ENOUGH_MAPPINGS = 262_144;
 
 /** A program that needs more must map all its pages again and again: `uml/host-mappings.patch`. */
-export function mappings(limit = Number(readFileSync('/proc/sys/vm/max_map_count', 'utf8'))): Finding {
+export function mappings(limit = Number(textOf('/proc/sys/vm/max_map_count'))): Finding {
   const base = { id: 'mappings', what: 'vm.max_map_count', needed: false };
+  if (!limit) return { ...base, ok: false, why: "unknown, because this host doesn't show it" };
   if (limit >= ENOUGH_MAPPINGS) return { ...base, ok: true, why: `${limit}, which is enough` };
   const why = `${limit}, which slows the API server down in a lab with many optional chapters`;
   return { ...base, ok: false, why, next: `sudo sysctl vm.max_map_count=${ENOUGH_MAPPINGS}` };

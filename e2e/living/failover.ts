@@ -36,7 +36,7 @@ export const failoverSuite: Suite = {
 async function build(cluster: TestCluster): Promise<void> {
   // Otherwise the processors run out, and only after an hour and a half.
   const { ok, what, why, next } = mappings();
-  if (!ok) throw new Error(`${what} is ${why}. Run: ${next}`);
+  if (!ok) throw new Error(`${what} is ${why}${next ? `. Run: ${next}` : ''}`);
   await cluster.kfs(...UP, '--memory=4096', '--data=24');
   await cluster.build('proof-shop-open');
   await cluster.fill();

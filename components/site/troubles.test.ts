@@ -55,6 +55,18 @@ for (const [step, output, cure] of FAILED_STEPS)
   test(`the first advice after a failed ${step} has “${cure.source}”`, () =>
     assert.match(plainText(troublesOfRun(manifest, step, [output])[0]?.todo ?? []), cure));
 
+test('a message that a step has looked for in vain finds no row', () => {
+  for (const { id, text } of manifest.steps)
+    for (const [grep] of text.matchAll(/\bgrep [^|\n]*/g))
+      assert.deepEqual(
+        troublesOfRun(manifest, id, [`line 2: ${grep}`, `status 1 (line 2: ${grep})`]),
+        [],
+        id,
+      );
+  const [row] = troublesOfRun(manifest, 'acme-issue', ['line 1: grep OK\ncertificate has expired']);
+  assert.match(plainText(row!.means), /the clock/);
+});
+
 test('ordinary words and short quotations find no row', () => {
   for (const words of ['add a machine', 'what is a pod', 'false', 'kubectl exec', 'port 503', 'Pending'])
     assert.deepEqual(curesFor(words), [], words);

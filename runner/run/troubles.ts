@@ -4,6 +4,9 @@ import type { Manifest, Trouble } from '../book/manifest.ts';
 import { matchTroubles } from '../book/match-troubles.ts';
 import { findStep } from '../book/order.ts';
 
+/** A failed line with `grep` quotes a message that it has looked for in vain. */
+const SOUGHT = /\bline \d+: .*\bgrep .*/g;
+
 /** `texts` are the step's output, its check's output, and the reason of its end. */
 export function troublesOfRun(manifest: Manifest, step: string, texts: string[]): Trouble[] {
   const failed = findStep(manifest, step);
@@ -11,5 +14,6 @@ export function troublesOfRun(manifest: Manifest, step: string, texts: string[])
   if (failed?.exercise) return [];
   const chapter = manifest.chapters.find(({ slug }) => slug === failed?.chapter);
   const origin = failed && { page: failed.page, pages: chapter?.pages.map(({ slug }) => slug) ?? [] };
-  return matchTroubles(manifest.troubles ?? [], stripVTControlCharacters(texts.join('\n')), origin);
+  const printed = stripVTControlCharacters(texts.join('\n')).replace(SOUGHT, '');
+  return matchTroubles(manifest.troubles ?? [], printed, origin);
 }

@@ -1,5 +1,5 @@
 /** Builds a cluster with the program and the book of an earlier edition. */
-import { mkdtempDisposableSync, rmSync } from 'node:fs';
+import { appendFileSync, mkdtempDisposableSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setInPlan } from '../../cluster/plan/edit.ts';
@@ -54,7 +54,12 @@ export async function buildEarlier(
   if (optional) {
     // Up to 1.1.0, the field `metrics` didn't bring its site.
     await planOptionalChapters(cluster, 'metrics');
+    // Up to 1.1.0, lego followed a wildcard CNAME such as the lab's. The upgrade must do without this line.
+    const file = join(cluster.paths.pki, 'acme/credentials');
+    const credentials = readFileSync(file);
+    appendFileSync(file, 'LEGO_DISABLE_CNAME_SUPPORT=true\n');
     await earlier('run', ...optionalSteps(steps, LESSONS), '--fresh');
+    writeFileSync(file, credentials);
   }
   // A reader updates the checkout in place, so the scripts that call its `kfs` get today's.
   await relocate([cluster.paths.bin], { [book]: BOOK_FOLDER });

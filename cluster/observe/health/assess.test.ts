@@ -169,6 +169,16 @@ test('the last backups are the newest snapshot of any machine, and the backup of
   ]);
 });
 
+test('without a report, only a cluster that lacks backups is sent to their chapter', () => {
+  const line = (...steps: string[]) => {
+    const seen = wellCluster();
+    seen.workstation.built = new Set([STEPS.health.volumes, ...steps]);
+    return part(assess(seen), 'backups').lines[0]!;
+  };
+  assert.match(line(), /See the chapter Backups/);
+  assert.match(line(STEPS.health.backups), /No machine has reported/);
+});
+
 test('a machine can be lost only if all that takes over is known to be there', () => {
   const answer = (spoil: (seen: Seen) => unknown, count = 3) => {
     const seen = wellCluster(count);

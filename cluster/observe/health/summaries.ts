@@ -161,13 +161,14 @@ export const backups: Summarize = ({ now, workstation: { keysBackup, snapshotAt,
   // A machine without the keys passes the test, and names no age.
   const last = nightly.find(({ ok }) => !ok) ?? nightly.find(({ text }) => /hours old$/.test(text));
   const areVolumesSafe = last?.ok ?? !built.has(STEPS.health.volumes);
+  const unreported = built.has(STEPS.health.backups)
+    ? 'No machine has reported the backup of your volumes.'
+    : 'No backup of your volumes is known. See the chapter Backups.';
   return summary(
     keysBackup !== undefined,
     areVolumesSafe && keysBackup?.complete === true && rows.every(({ ok }) => ok),
     [
-      last
-        ? `Backup of the volumes: ${last.text}.`
-        : !areVolumesSafe && 'No backup of your volumes is known. See the chapter Backups.',
+      last ? `Backup of the volumes: ${last.text}.` : !areVolumesSafe && unreported,
       newest !== undefined && `Last etcd snapshot: ${longAgo(newest, now)}.`,
       newest === undefined && rows.length > 0 && 'No recent etcd snapshot.',
       snapshotAt !== undefined && `The one on the workstation is from ${longAgo(snapshotAt, now)}.`,

@@ -157,6 +157,7 @@ test('pods without a volume spread over the machines, and a volume has one write
     [Deployment.replicas, Deployment.strategy.type, PersistentVolumeClaim.accessModes, Cluster.instances],
     [1, 'Recreate', ['ReadWriteOncePod'], 3],
   );
+  assert.ok(Cluster.resources.requests.memory);
   assert.equal(Cluster.affinity.podAntiAffinityType, 'required');
   assert.equal(Deployment.template.spec.tolerations[0].tolerationSeconds, 10);
   const alone = specs(ONE, { database: 'pg', root: true });

@@ -116,6 +116,8 @@ ${head('networking.k8s.io/v1', 'NetworkPolicy')}
   ${instances}
   imageName: ${database}
   storage: { storageClass: block, size: 4Gi }
+  # Without a request, the database would be evicted before its application.
+  resources: { requests: { cpu: 10m, memory: 128Mi } }
   smartShutdownTimeout: 0
   affinity:${only(
     nodes >= 3,

@@ -22,15 +22,15 @@ export const EXAMPLE: Database = { namespace: 'kfs-database', cluster: 'db' };
 const PATIENCE_MS = 10 * 60_000;
 
 /** The ids are random, because a sequence would hand out the number of a lost row again. */
-const WRITER = String.raw`while sleep 1; do
+const writer = (pause: number) => String.raw`while sleep 1; do
   psql "$URI?connect_timeout=5&keepalives_idle=5&keepalives_interval=2&tcp_user_timeout=15000" \
     --quiet --tuples-only --no-align --set=ON_ERROR_STOP=1 <<EOF | dd of="/acknowledged/$POD" bs=4096 oflag=append,dsync conv=notrunc status=none
 create table if not exists commits (id uuid primary key default gen_random_uuid());
-insert into commits default values returning id, extract(epoch from clock_timestamp()) \watch 0.5
+insert into commits default values returning id, extract(epoch from clock_timestamp()) \watch ${pause}
 EOF
 done`;
 
-const manifestOf = (image: string, cluster: string) => `
+const manifestOf = (image: string, cluster: string, pause: number) => `
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: { name: acknowledged }
@@ -50,7 +50,7 @@ spec:
       containers:
         - name: writer
           image: ${image}
-          command: [sh, -c, ${JSON.stringify(WRITER)}]
+          command: [sh, -c, ${JSON.stringify(writer(pause))}]
           env:
             - { name: URI, valueFrom: { secretKeyRef: { name: ${cluster}-app, key: uri } } }
             - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
@@ -65,10 +65,10 @@ function kubectlFor({ paths, signal }: BookLab, { namespace }: Database) {
   };
 }
 
-/** Resolves when commits are being acknowledged. */
-export async function startWriter(lab: BookLab, database: Database): Promise<void> {
+/** Resolves when commits are being acknowledged. They are `pause` seconds apart, which must be less than three. */
+export async function startWriter(lab: BookLab, database: Database, pause = 0.5): Promise<void> {
   const image = `registry.${lab.plan.domain}:5000/postgresql:17`;
-  await kubectlFor(lab, database)(['apply', '--filename=-'], manifestOf(image, database.cluster));
+  await kubectlFor(lab, database)(['apply', '--filename=-'], manifestOf(image, database.cluster, pause));
   await whenWhole(lab, database);
 }
 

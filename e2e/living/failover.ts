@@ -6,7 +6,7 @@ import { UP } from '../book/book-lab.ts';
 import { unexplained } from '../book/explained.ts';
 import { optionalSteps } from '../book/shortest-way.ts';
 import type { Suite } from '../harness/suite.ts';
-import { planOptionalChapters } from './optional.ts';
+import { planOptionalChapters, slowAlertsDown } from './optional.ts';
 import { deployApp, gather, outlivesItsMachine, pushImage, settles } from './outage.ts';
 import { type TestCluster, type Trials, tryInOrder } from './trials.ts';
 
@@ -15,9 +15,11 @@ const TRIALS: Trials = {
   'it gets all optional chapters': addChapters,
   'every file, port, and unit has a reason': unexplained,
   'the registry takes an image of our own': pushImage,
+  'the alerts slow down, which leaves the processors some room': slowAlertsDown,
   'two machines join over the network': cluster => cluster.grow('2'),
+  'their alerts slow down, too': slowAlertsDown,
   'the three are healthy, and have lost nothing': isWhole,
-  'the examples stop, which leaves the processors some room': stopExamples,
+  'the examples stop, for the same reason': stopExamples,
   'kfs app add and a push deploy an application with a volume and a database': deployApp,
   'the application, the operator, and the CSI sidecars move to the machine of the primary': gather,
   'that machine loses its power, and no acknowledged write is lost': outlivesItsMachine,

@@ -9,6 +9,7 @@ import { suiteOf } from '../harness/parts.ts';
 import { failure, type Part, type Suite, type SuiteContext } from '../harness/suite.ts';
 import { startWriter, verifyCommits } from '../living/commits.ts';
 import { FEEDS, GITOPS } from '../living/gitops.ts';
+import { slowAlertsDown } from '../living/optional.ts';
 import { type TestCluster, type Trials, tryInOrder } from '../living/trials.ts';
 import { UNDO_TRIALS } from '../living/undo.ts';
 import { cacheIsFreed } from './cache.ts';
@@ -26,7 +27,8 @@ const MIGRATED = EDITIONS.find(({ name }) => name === 'second-edition')!;
 
 const WITH_ALL_CHAPTERS: Trials = {
   'the earlier edition builds its cluster': cluster => buildEarlier(cluster, PREVIOUS, { optional: true }),
-  'its database takes commits': cluster => startWriter(cluster, FEEDS),
+  'the alerts slow down, which leaves the processor some room': slowAlertsDown,
+  'its database takes commits': cluster => startWriter(cluster, FEEDS, 2.5),
   'the upgrade loses nothing, and leaves nothing to upgrade': upgrade,
   'the database has every commit': cluster => verifyCommits(cluster, FEEDS),
   "the checks of today's steps pass": checkAll,

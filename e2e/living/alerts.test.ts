@@ -75,6 +75,12 @@ rm disks; rounds 1; rounds 3; cat /var/lib/kfs-alerts/answer`);
   ]);
 });
 
+test('a test that runs out of time says so, instead of its last line', async () => {
+  const seen = await inCluster(`echo 'echo well so far; timeout 0.01 sleep 9' > /run/etc/kfs/status.d/disks.sh
+rounds 2; messages | jq -rs '.[-1].message'`);
+  assert.deepEqual(seen, ['lab/n2: BAD disks', 'BAD disks ran out of time', ADVICE]);
+});
+
 test('only the reporter speaks for the cluster, and its deputy finishes what it began', async () => {
   const seen = await inCluster(`touch ceph backup; rm 127.0.0.13; rounds 3
 echo well > 127.0.0.13; rm 127.0.0.11; rounds 3

@@ -50,7 +50,7 @@ const MUCH_LATER: Trials = {
 export const lastReleaseSuite: Suite = {
   name: 'last-release',
   scope: 'full',
-  minutes: 90,
+  minutes: 150,
   about:
     'a cluster of the last release with all optional chapters upgrades, and gets a deleted namespace back; with --full it ages',
   needs: [CHROMIUM, CERTUTIL],

@@ -104,14 +104,22 @@ test('output keeps the end of its long lines when the window gets narrow and wid
   page,
   runner,
 }) => {
+  await page.clock.install();
   await page.goto(runner.at(OUTPUT));
   await prove(page, 'wide');
   const text = async () => (await outputOf(page, 'wide').innerText()).replace(/\s/g, '');
   const whole = /^begin1,2,.*,59,60endlast1,2,.*,59,60end$/;
   await expect.poll(text).toMatch(whole);
-  for (const width of [420, 1360]) {
-    await page.setViewportSize({ width, height: 900 });
-    await expect.poll(text, { message: `${width} wide` }).toMatch(whole);
+  for (const widths of [[420], [1360], [700, 420], [1360, 420, 900]]) {
+    // xterm works in timers. On a busy computer, the next width comes before them.
+    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 10_000);
+    for (const width of widths) {
+      await page.setViewportSize({ width, height: 900 });
+      await page.evaluate(() => new Promise(seen => new ResizeObserver(seen).observe(document.body)));
+    }
+    await page.clock.runFor(1000);
+    await page.clock.resume();
+    await expect.poll(text, { message: `${widths} wide` }).toMatch(whole);
   }
 });
 

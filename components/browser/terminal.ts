@@ -59,27 +59,31 @@ export async function openScreen(holder: HTMLElement, options: ScreenOptions): P
     terminal.options.theme = theme();
   });
   themed.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
-  let settled = false;
+  /** The last cut of a settled screen. A cut counts lines, so the width must stay until it is made. */
+  let settled: Promise<void> | undefined;
   return {
     terminal,
     fit: () => {
       // Behind a closed tab of the page nothing has a width: it keeps the one it had.
       const proposed = fit.proposeDimensions()?.cols ?? Number.NaN;
       const columns = Number.isInteger(proposed) ? Math.max(20, proposed) : terminal.cols;
-      if (columns !== terminal.cols) {
+      if (!settled) terminal.resize(columns, terminal.rows);
+      settled &&= settled.then(() => {
+        if (columns === terminal.cols || !holder.isConnected) return;
         terminal.resize(columns, terminal.rows);
-        if (settled) cut(terminal, options.rows);
-      }
-      return { columns: terminal.cols, rows: terminal.rows };
+        return cut(terminal, options.rows);
+      });
+      return { columns, rows: terminal.rows };
     },
     closeInput: () => {
       terminal.options.disableStdin = true;
       readOnly(terminal);
     },
     settle: () => {
-      settled = true;
+      const { baseY, cursorY } = terminal.buffer.active;
       terminal.write('\x1b[?25l');
-      return cut(terminal, options.rows);
+      settled ??= cut(terminal, options.rows);
+      return Math.max(linesInUse(terminal), baseY + cursorY);
     },
     dispose: () => {
       themed.disconnect();
@@ -88,17 +92,24 @@ export async function openScreen(holder: HTMLElement, options: ScreenOptions): P
   };
 }
 
-/** As many rows as are in use, up to `most`; the last ones are shown. Returns how many lines were written. */
-function cut(terminal: Terminal, most: number): number {
-  const buffer = terminal.buffer.active;
-  const begun = buffer.baseY + buffer.cursorY;
-  let used = buffer.length;
-  while (used > 0 && buffer.getLine(used - 1)?.translateToString(true) === '') used--;
+function linesInUse({ buffer }: Terminal): number {
+  let used = buffer.active.length;
+  while (used > 0 && buffer.active.getLine(used - 1)?.translateToString(true) === '') used--;
+  return used;
+}
+
+/** As many rows as are in use, up to `most`; the last ones are shown. */
+function cut(terminal: Terminal, most: number): Promise<void> {
+  const used = linesInUse(terminal);
   const rows = Math.min(most, Math.max(1, used));
   // From the last line that is in use, so that cutting the screen takes the empty ones below and not the first.
-  const row = Math.max(0, used - 1 - buffer.baseY);
-  terminal.write(`\x1b[${row + 1};1H`, () => terminal.resize(terminal.cols, rows));
-  return Math.max(used, begun);
+  const row = Math.max(0, used - 1 - terminal.buffer.active.baseY);
+  return new Promise(done =>
+    terminal.write(`\x1b[${row + 1};1H`, () => {
+      terminal.resize(terminal.cols, rows);
+      done();
+    }),
+  );
 }
 
 function name(terminal: Terminal, { label, interactive }: ScreenOptions): void {

@@ -46,7 +46,7 @@ const COLUMNS: Record<string, (machine: MachineHealth) => string | undefined> = 
   NODE: ({ state, node }) => node && was(state === 'silent' && node.ready) + node.status,
   PODS: ({ node }) => node && String(node.pods.length),
   TESTS: ({ state, status }) =>
-    state === 'answers' && status
+    state === 'answers' && status && !status.isOld
       ? `${status.rows.filter(({ ok }) => ok).length}/${status.rows.length}`
       : undefined,
 };
@@ -70,15 +70,19 @@ function machineTable(machines: MachineHealth[]): string[] {
 
 function signOf({ state, joining, status }: MachineHealth): string {
   if (joining || state === 'planned' || state === 'asking') return NONE();
-  return state === 'answers' && (status?.rows.every(({ ok }) => ok) ?? true) ? GOOD() : BAD();
+  if (state === 'silent') return BAD();
+  if (status?.isOld) return NONE();
+  return status?.rows.some(({ ok }) => !ok) ? BAD() : GOOD();
 }
 
 function details({ name, versions, status, node }: MachineHealth): string[] {
   const programs = Object.entries(versions).map(entry => entry.join(' '));
   const lines = [
     ...(programs.length > 0 ? [`  ${programs.join(', ')}`] : []),
-    ...(status?.rows ?? []).map(
-      ({ ok, name, text }) => `  ${ok ? GOOD() : BAD()} ${name.padEnd(12)} ${text}`,
+    ...(status?.rows ?? []).map(({ ok, name, text }) =>
+      status?.isOld
+        ? `  ${NONE()} ${name.padEnd(12)} was ${ok ? 'ok' : 'BAD'}${text && `: ${text}`}`
+        : `  ${ok ? GOOD() : BAD()} ${name.padEnd(12)} ${text}`,
     ),
     ...(node?.pods ?? []).map(pod => `  ${NONE()} pod ${pod.namespace}/${pod.name} ${pod.status}`),
   ];

@@ -5,8 +5,8 @@ import { plain } from '../../../base/plain-line.ts';
 import { cureOfTest } from './cures.ts';
 import type { Finding, MachineHealth } from './model.ts';
 import { PAGES } from './pages.ts';
-import { hasCurrentStatus, isUnplugged, type Seen } from './seen.ts';
-import { ITSELF, OF_CLUSTER } from './status.ts';
+import { isUnplugged, type Seen } from './seen.ts';
+import { OF_CLUSTER } from './status.ts';
 import { unsavedFaults } from './unsaved.ts';
 
 /** A fault of the whole cluster is named once, for the first machine that reports it. */
@@ -20,12 +20,8 @@ function faultsOfMachine(seen: Seen, machine: MachineHealth, named: Set<string>)
   const { name, state, joining, status } = machine;
   if (joining) return [];
   if (state === 'silent') return [{ machine: name, ...silence(seen, machine) }];
-  const readings = seen.machines.get(name);
-  if (state !== 'answers' || !readings || !hasCurrentStatus(readings)) return [];
-  const { problem } = readings.status;
-  const failed = problem
-    ? [{ name: ITSELF, text: plain(problem.message) }]
-    : (status?.rows.filter(row => !row.ok && !named.has(row.name + row.text)) ?? []);
+  if (state !== 'answers' || !status || status.isOld) return [];
+  const failed = status.rows.filter(row => !row.ok && !named.has(row.name + row.text));
   for (const row of failed) if (OF_CLUSTER.includes(row.name)) named.add(row.name + row.text);
   return failed.map(row => ({
     machine: name,

@@ -1,19 +1,22 @@
 /** Each machine of the plan, from what it has said itself and what the others say about it. */
+import { plain } from '../../../base/plain-line.ts';
 import type { PlannedMachine } from '../../plan/plan.ts';
 import type { MachineHealth } from './model.ts';
 import { byUrgency } from './pods.ts';
 import { hasCurrentStatus, isUnplugged, type MachineSeen, reachOf, type Seen } from './seen.ts';
+import { ITSELF } from './status.ts';
 
 export function machineHealth(seen: Seen, planned: PlannedMachine): MachineHealth {
   const { name, address, roles } = planned;
-  const { pulse, status } = seen.machines.get(name) ?? {};
+  const readings = seen.machines.get(name);
+  const pulse = readings?.pulse;
   const state = stateOf(seen, name);
+  const status = readings && statusOf(readings, state);
   const lab = seen.lab.get(name);
   const ceph = cephOf(seen, name);
   const node = seen.kubernetes.value?.nodes.find(node => node.name === name);
   const hasAddress = state === 'answers' && pulse?.value?.addresses.includes(seen.plan.api.address);
-  const isOld = status !== undefined && (state === 'silent' || !hasCurrentStatus(seen.machines.get(name)!));
-  const isNodeOld = state === 'answers' && node?.ready && isFromBefore(node.bootId, seen.machines.get(name)!);
+  const isNodeOld = state === 'answers' && node?.ready && isFromBefore(node.bootId, readings!);
   return {
     ...{ name, address, roles, state },
     ...(state === 'silent' && pulse?.at !== undefined && { heardAt: pulse.at }),
@@ -31,8 +34,17 @@ export function machineHealth(seen: Seen, planned: PlannedMachine): MachineHealt
         ...(isNodeOld && { isOld: true }),
       },
     }),
-    ...(status?.value && { status: { at: status.at!, rows: status.value, ...(isOld && { isOld }) } }),
+    ...(status && { status }),
   };
+}
+
+/** If a machine responds and its `kfs-status` doesn't, that failure takes the place of the last results. */
+function statusOf(machine: MachineSeen, state: MachineHealth['state']): MachineHealth['status'] {
+  const { value, at, problem, askedAt } = machine.status;
+  const isOld = state === 'silent' || !hasCurrentStatus(machine);
+  if (problem && !isOld)
+    return { at: askedAt!, rows: [{ name: ITSELF, ok: false, text: plain(problem.message) }] };
+  return value ? { at: at!, rows: value, ...(isOld && { isOld }) } : undefined;
 }
 
 /**

@@ -4,7 +4,7 @@ import { count, listed } from '../../../base/words.ts';
 import { isClean } from './ceph.ts';
 import type { MachineHealth } from './model.ts';
 import { isCurrent } from './reading.ts';
-import { hasCurrentStatus, type Seen } from './seen.ts';
+import type { Seen } from './seen.ts';
 import { OF_CLUSTER } from './status.ts';
 
 /** The control machines that have joined and respond, but couldn't take the virtual IP. */
@@ -21,14 +21,8 @@ export function missingReserves(seen: Seen, all: MachineHealth[]): string[] {
   if (members.some(({ state }) => state !== 'answers')) return ['one is missing already'];
   const voters = members.filter(({ etcd }) => etcd === 'leader' || etcd === 'follower');
   const fixed = withoutKeepalived(seen, members);
-  const passes = ({ name, status }: MachineHealth) => {
-    const readings = seen.machines.get(name)!;
-    return (
-      hasCurrentStatus(readings) &&
-      !readings.status.problem &&
-      status?.rows.every(row => row.ok || OF_CLUSTER.includes(row.name))
-    );
-  };
+  const passes = ({ status }: MachineHealth) =>
+    status && !status.isOld && status.rows.every(row => row.ok || OF_CLUSTER.includes(row.name));
   return [
     !hasSpare(voters.length, members.filter(({ roles }) => roles.includes('etcd')).length) &&
       'etcd needs every member',

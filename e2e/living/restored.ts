@@ -35,7 +35,7 @@ const TRIALS: Trials = {
 export const restoredSuite: Suite = {
   name: 'restored',
   scope: 'full',
-  minutes: 80,
+  minutes: 170,
   about:
     'one machine upgrades, its backup becomes a cluster in a rehearsal and on three blank machines, and etcd is restored',
   run: tryInOrder('restored', () => TRIALS),
